@@ -46,6 +46,11 @@ internal sealed class AccessState
 
     public Dictionary<Guid, ClassInvitation> Invitations { get; private init; } = [];
 
+    public Dictionary<Guid, RosterChange> RosterChanges { get; private init; } = [];
+
+    /// <summary>The assignments that have an access code or sittings, with only those columns.</summary>
+    public Dictionary<Guid, Assignment> CodedExams { get; private init; } = [];
+
     public List<RosterOptOut> OptOuts { get; private init; } = [];
 
     public Dictionary<string, Guid?> BankOwners { get; private init; } = [];
@@ -101,6 +106,10 @@ internal sealed class AccessState
             JoinCodes = await Rows<Classroom>().ToDictionaryAsync(row => row.Id, row => row.JoinCode, cancel),
             Members = await Rows<ClassMember>().ToDictionaryAsync(row => row.Id, cancel),
             Invitations = await Rows<ClassInvitation>().ToDictionaryAsync(row => row.MemberId, cancel),
+            RosterChanges = await Rows<RosterChange>().ToDictionaryAsync(row => row.Id, cancel),
+            CodedExams = await Rows<Assignment>().Where(row => row.AccessCode != "" || row.Sittings != "")
+                .Select(row => new Assignment { Id = row.Id, AccessCode = row.AccessCode, Sittings = row.Sittings })
+                .ToDictionaryAsync(row => row.Id, cancel),
             OptOuts = await Rows<RosterOptOut>().ToListAsync(cancel),
             BankOwners = await Rows<QuestionBank>().ToDictionaryAsync(row => row.Key, row => row.OwnerId, cancel),
             BankShares = await Rows<BankShare>().ToListAsync(cancel),

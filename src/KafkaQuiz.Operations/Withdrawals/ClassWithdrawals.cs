@@ -57,6 +57,25 @@ internal static class ClassWithdrawals
         await change.SaveAsync();
     }
 
+    /// <summary>A code is changed because it has leaked, so each exam and sitting keeps its newer one.</summary>
+    public static async Task KeepAccessCodesAsync(Comparison change)
+    {
+        var (restored, replaced, database, _, cancel) = change;
+        foreach (var saved in restored.CodedExams.Values)
+        {
+            if (replaced.CodedExams.GetValueOrDefault(saved.Id) is not { } today) continue;
+            var todaysCodes = today.GetSittings().ToDictionary(sitting => sitting.Id, sitting => sitting.AccessCode);
+            var kept = new Assignment { AccessCode = saved.AccessCode };
+            if (saved.AccessCode.Length > 0 && today.AccessCode.Length > 0) kept.AccessCode = today.AccessCode;
+            kept.SetSittings(saved.GetSittings().ConvertAll(
+                sitting => todaysCodes.GetValueOrDefault(sitting.Id) is { Length: > 0 } code ? sitting with { AccessCode = code } : sitting));
+            if ((kept.AccessCode, kept.Sittings) == (saved.AccessCode, saved.Sittings)) continue;
+
+            await database.Set<Assignment>().Where(row => row.Id == saved.Id).ExecuteUpdateAsync(
+                set => set.SetProperty(row => row.AccessCode, kept.AccessCode).SetProperty(row => row.Sittings, kept.Sittings), cancel);
+        }
+    }
+
     private static bool IsDemoted(AccessState replaced, ClassMember saved, ClassMember today) =>
         today.Role < saved.Role && !replaced.HasLost(LostGrants.MarkerOf(saved));
 

@@ -81,6 +81,9 @@ internal sealed class WithdrawalTransfer(IDatabaseEngine live, DateTimeOffset no
             await AccountWithdrawals.EndSessionsAndTokensAsync(change);
             await LostGrants.RecordAsync(change);
             await ClassWithdrawals.EndCodesAndMailAsync(change);
+            await ClassWithdrawals.KeepAccessCodesAsync(change);
+            // Before the deletions, or an impostor who has deleted the account would take the other person's entry along.
+            int entries = await RosterWithdrawals.RepeatAsync(change);
             await LmsWithdrawals.WithdrawAsync(change);
             await CertificateWithdrawals.KeepIssuerKeysAsync(change);
             // Before the deletions, which pass banks on to those who share them and count valid completions.
@@ -94,7 +97,7 @@ internal sealed class WithdrawalTransfer(IDatabaseEngine live, DateTimeOffset no
                 DeletedAccounts = await AccountWithdrawals.DeleteAccountsAsync(change),
                 SignIns = await AccountWithdrawals.KeepSignInsAsync(change),
                 Roles = await AccountWithdrawals.WithdrawRolesAsync(change),
-                ClassPlaces = await ClassWithdrawals.WithdrawPlacesAsync(change),
+                ClassPlaces = entries + await ClassWithdrawals.WithdrawPlacesAsync(change),
             };
         },
         change.Cancel);

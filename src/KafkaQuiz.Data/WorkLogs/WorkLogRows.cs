@@ -47,6 +47,18 @@ public static class WorkLogRows
     public static ValueTask<List<WorkLogStep>> ListAsync(IReadTransaction database, Guid session) =>
         Steps.ReadAsync(database, """WHERE "SessionId" = @p1 ORDER BY "Number" """, session);
 
+    /// <summary>The steps with a number above <paramref name="after"/>, up to <paramref name="count"/> of them.</summary>
+    public static ValueTask<List<WorkLogStep>> ListAfterAsync(IReadTransaction database, Guid session, int after, int count) =>
+        Steps.ReadAsync(database, """WHERE "SessionId" = @p1 AND "Number" > @p2 ORDER BY "Number" LIMIT @p3""", session, after, count);
+
+    /// <summary>Overwrites a step's content and picture, unless it has changed since it was read.</summary>
+    public static async ValueTask<bool> TryReplaceAsync(IWriteTransaction database, WorkLogStep read, WorkLogStep step) =>
+        await database.ExecuteAsync(
+            """
+            UPDATE "WorkLogSteps" SET "Content" = @p3, "Picture" = @p4 WHERE "SessionId" = @p1 AND "Number" = @p2 AND "Content" = @p5
+            """,
+            read.SessionId, read.Number, step.Content, step.Picture, read.Content) == 1;
+
     /// <summary>Adds a step or overwrites it.</summary>
     /// <param name="database">The transaction.</param>
     /// <param name="step">The step.</param>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Incidents;
@@ -21,13 +22,19 @@ internal sealed class WorkLogEditor(WorkLogState state, int count, Func<int, Val
     /// <summary>Beyond this, only steps that change a verdict stay.</summary>
     public const int MaxSteps = 10_000;
 
-    /// <summary>Beyond this <see cref="WorkLogState.Size"/>, commands lose their output, and only key steps get a picture.</summary>
+    /// <summary>Beyond this <see cref="WorkLogState.Size"/>, commands are cut and lose their output, and only key steps get a picture.</summary>
     public const int MaxSize = 512 * 1024;
 
     public const int MaxEvents = 16;
     public const string OmittedOutput = "[…]";
 
     private const int MaxEffects = 30;
+
+    /// <summary>What a log beyond <see cref="MaxSize"/> keeps of a step's text.</summary>
+    private const int CutLength = 120;
+
+    /// <summary>A cluster is saved every minute, so a crash loses few steps.</summary>
+    private const int MaxRolledBackSteps = 200;
 
     /// <summary>A step is graded within this time. Until then, a client that merely keeps running does not take the blame from it.</summary>
     private static readonly TimeSpan GradingTime = TimeSpan.FromSeconds(5);
@@ -70,12 +77,34 @@ internal sealed class WorkLogEditor(WorkLogState state, int count, Func<int, Val
 
         // An answer is logged when it is graded. Times never go back, so that a reader can cut the log at the close.
         if (step.At > state.LastAt) state.LastAt = step.At;
-        Changed[Count] = step with { Number = Count, At = state.LastAt, OmittedSteps = state.OmittedSteps, Output = Admit(step.Output) };
+        Changed[Count] = step with
+        {
+            Number = Count,
+            At = state.LastAt,
+            OmittedSteps = state.OmittedSteps,
+            Text = AdmitText(step.Text),
+            Output = Admit(step.Output),
+        };
         state.OmittedSteps = 0;
-        if (step.Kind == StepKind.Undo) state.Origins.Clear();
+        if (step.TakesBack) state.Origins.Clear();
         if (step.Kind == StepKind.Answer) state.LastAnswer = Count;
-        else if (step.IsChange || step.Kind == StepKind.Undo) NoteAction(Count);
+        else if (step.IsChange || step.TakesBack) NoteAction(Count);
         return Count;
+    }
+
+    /// <summary>Adds that the server crashed, and the cluster went on from a save. A log without steps has nothing to explain.</summary>
+    public async ValueTask AddRollbackAsync(DateTimeOffset savedAt)
+    {
+        if (Count == 0) return;
+        int firstLost = 0;
+        for (int number = Count; number > Math.Max(0, Count - MaxRolledBackSteps); number--)
+        {
+            var step = await ReadAsync(number);
+            if (step.At <= savedAt) break;
+            if (step.IsChange || step.Events.Count > 0) firstLost = number;
+        }
+
+        await AddAsync(new(0, now, StepKind.Rollback, firstLost == 0 ? "" : firstLost.ToString(CultureInfo.InvariantCulture)));
     }
 
     /// <summary>Adds the first sight of a task's hint. After the pass, a hint is no help towards it.</summary>
@@ -225,7 +254,7 @@ internal sealed class WorkLogEditor(WorkLogState state, int count, Func<int, Val
     /// <summary>An undo takes back and harms nothing. Damage that goes on growing is not the fault of whatever was done last.</summary>
     private static bool IsCausedBy(WorkStep? step, StepEffect effect, LabStanding before)
     {
-        if (step?.Kind == StepKind.Undo) return !effect.IsHarmful;
+        if (step is { TakesBack: true }) return !effect.IsHarmful;
         bool isGrowth = effect.Kind == EffectKind.Damage && before.Damage.Any(damage => damage.Kind.ToString() == effect.Key);
         return !isGrowth || step?.Mark == StepMark.Harmful;
     }
@@ -322,6 +351,14 @@ internal sealed class WorkLogEditor(WorkLogState state, int count, Func<int, Val
     }
 
     private void NoteAction(int number) => (state.LastAction, state.LastActionAt) = (number, now);
+
+    private string AdmitText(string text)
+    {
+        if (state.Size > MaxSize && text.Length > CutLength)
+            return $"{text[..(char.IsLowSurrogate(text[CutLength]) ? CutLength - 1 : CutLength)]} {OmittedOutput}";
+        state.Size += text.Length;
+        return text;
+    }
 
     private string? Admit(string? output, string? replaced = null)
     {

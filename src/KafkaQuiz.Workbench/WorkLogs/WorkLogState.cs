@@ -31,7 +31,7 @@ internal sealed class WorkLogState
     /// <summary>The <see cref="StepKind.Clients"/> step that further requests are added to while it is the last one.</summary>
     public int LastClients { get; set; }
 
-    /// <summary>The characters of output and the bytes of pictures that were stored.</summary>
+    /// <summary>The characters of commands and output, and the bytes of pictures that were stored.</summary>
     public int Size { get; set; }
 
     /// <summary>The steps since the last stored one for which there was no room.</summary>

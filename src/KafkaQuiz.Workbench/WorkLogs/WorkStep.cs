@@ -39,6 +39,9 @@ public enum StepKind
 
     /// <summary>The grader saw a change that no logged step explains.</summary>
     Observed,
+
+    /// <summary>After a crash, the cluster went on from its last save. The text is the number of the first step since, if there is one.</summary>
+    Rollback,
 }
 
 /// <summary>What a step did for the learner's result.</summary>
@@ -112,9 +115,13 @@ public sealed record WorkStep(int Number, DateTimeOffset At, StepKind Kind, stri
         : IsChange && Score is null && Effects.All(effect => effect.Kind != EffectKind.Corrected) ? StepMark.NoEffect
         : StepMark.None;
 
+    /// <summary>Whether it put the cluster back to an earlier state.</summary>
+    [JsonIgnore]
+    public bool TakesBack => Kind is StepKind.Undo or StepKind.Rollback;
+
     /// <summary>Whether it explains a part of the score.</summary>
     [JsonIgnore]
-    public bool IsKey => Score is not null || Mark is StepMark.Helpful or StepMark.Harmful;
+    public bool IsKey => Score is not null || Kind == StepKind.Rollback || Mark is StepMark.Helpful or StepMark.Harmful;
 
     /// <exception cref="JsonException">The text is no step.</exception>
     public static WorkStep Parse(string json) =>

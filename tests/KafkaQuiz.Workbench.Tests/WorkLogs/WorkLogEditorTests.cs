@@ -170,6 +170,34 @@ public sealed class WorkLogEditorTests
     }
 
     [Fact]
+    public async Task Long_commands_count_towards_the_size_of_a_log_and_are_cut_beyond_it()
+    {
+        for (int count = 0; count < 1000; count++) await _log.AddAsync("echo " + new string('x', 1400));
+
+        Assert.Equal(1405, _log.Steps[0].Text.Length);
+        Assert.InRange(_log.Steps.Sum(step => step.Text.Length), WorkLogEditor.MaxSize, WorkLogEditor.MaxSize + (1000 * 130));
+    }
+
+    [Theory]
+    [InlineData(-1, "2")]
+    [InlineData(1, "")]
+    public async Task A_rollback_names_the_first_change_since_the_save(int savedAfterSeconds, string firstLost)
+    {
+        await _log.AddAsync(Describe);
+        await _log.AddAsync(Delete);
+        await _log.AddAsync(Delete);
+        var savedAt = (savedAfterSeconds < 0 ? _log.Steps[0] : _log.Steps[^1]).At.AddSeconds(savedAfterSeconds);
+
+        await _log.EditAsync(async editor =>
+        {
+            await editor.AddRollbackAsync(savedAt);
+            return true;
+        });
+
+        Assert.Equal((StepKind.Rollback, firstLost), (_log.Steps[^1].Kind, _log.Steps[^1].Text));
+    }
+
+    [Fact]
     public async Task A_full_log_counts_what_it_leaves_out_and_keeps_every_step_that_changed_a_verdict()
     {
         await GradeAsync(TaskState.Open);

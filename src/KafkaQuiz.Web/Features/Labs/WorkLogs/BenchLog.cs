@@ -8,7 +8,7 @@ namespace KafkaQuiz.Web.Features.Labs.WorkLogs;
 
 /// <summary>
 /// Logs the work at one workbench. Commands, buttons and gradings take turns, which gives the log its order. A command is on disk before
-/// it prints anything, and its output is before the prompt returns.
+/// it prints anything, and its output is before the prompt returns. In assigned work, so is what it did to the cluster.
 /// </summary>
 internal sealed class BenchLog : ICommandObserver
 {
@@ -25,7 +25,7 @@ internal sealed class BenchLog : ICommandObserver
     private readonly LabBench _bench;
     private readonly ClusterObserver? _cluster;
     private readonly WorkLogWriter _writer;
-    private readonly IBenchGrader? _grader;
+    private readonly PracticeBenches _benches;
     private readonly TimeProvider _time;
     private readonly HashSet<string> _offered;
     private readonly Dictionary<ConsoleTerminal, TerminalState> _terminals;
@@ -41,15 +41,16 @@ internal sealed class BenchLog : ICommandObserver
     /// <summary>Two after a change, because the first grading to end may have begun before it.</summary>
     private int _gradingsDue;
 
-    public BenchLog(LabRun run, LabBench bench, WorkLogWriter writer, IBenchGrader? grader, TimeProvider time)
+    public BenchLog(LabRun run, LabBench bench, WorkLogWriter writer, PracticeBenches benches, TimeProvider time)
     {
-        (_run, _bench, _writer, _grader, _time) = (run, bench, writer, grader, time);
+        (_run, _bench, _writer, _benches, _time) = (run, bench, writer, benches, time);
         _cluster = bench is PracticeBench practice ? new ClusterObserver(practice.Bench, run.Lab) : null;
         var offered = run.Lab.Tasks.SelectMany(task => task.Commands).Where(command => command.Completes);
         _offered = [.. offered.Select(command => CommandText.Simplify(command.Shown))];
         _terminals = bench.Terminals.Index().ToDictionary(
             entry => entry.Item, entry => new TerminalState(entry.Index + 1) { LoggedUntil = entry.Item.Transcript.End });
         _maskedPasswords = Passwords;
+        if (bench is PracticeBench { RestoredFrom: { } savedAt }) Enqueue(() => AddRollbackAsync(savedAt));
     }
 
     private IReadOnlyList<string> Passwords => _bench.Terminals[0].Session.Passwords.All;
@@ -92,7 +93,12 @@ internal sealed class BenchLog : ICommandObserver
             int number = state.Step;
             state.Step = 0;
             var (isNew, activity) = await ObserveAsync(needsPicture: state.IsChange || number == 1);
-            if (isNew || state.IsChange) Volatile.Write(ref _gradingsDue, 2);
+            if (isNew || state.IsChange)
+            {
+                Volatile.Write(ref _gradingsDue, 2);
+                await SaveAssignedWorkAsync();
+            }
+
             await _writer.EditAsync(_run.Session, Mask, async editor =>
             {
                 await editor.SetOutputAsync(number, output, exitCode);
@@ -138,6 +144,9 @@ internal sealed class BenchLog : ICommandObserver
             if (!await done.Task) return;
             var (_, activity) = await ObserveAsync(needsPicture: true);
             Volatile.Write(ref _gradingsDue, 2);
+
+            // The editor saves a file itself, in any session, to tell the learner if that fails.
+            if (kind != StepKind.FileSave) await SaveAssignedWorkAsync();
             await _writer.EditAsync(_run.Session, Mask, async editor =>
             {
                 await editor.ObserveAsync(activity, await editor.AddAsync(step));
@@ -190,6 +199,20 @@ internal sealed class BenchLog : ICommandObserver
         return Mask.Shorten(string.Concat(chunks.Select(chunk => chunk.Text)).TrimEnd());
     }
 
+    private async Task SaveAssignedWorkAsync()
+    {
+        bool isAssigned = _run.Session.StartedAsAssigned || _run.Session.ExamId is not null;
+
+        // A bench that is being suspended holds its lock while it waits for this command, and is saved anyway.
+        if (isAssigned && _bench is PracticeBench bench && _benches.FindAwake(bench.Session) == bench) await _benches.SecureAsync(bench);
+    }
+
+    private Task<bool> AddRollbackAsync(DateTimeOffset savedAt) => _writer.EditAsync(_run.Session, Mask, async editor =>
+    {
+        await editor.AddRollbackAsync(savedAt);
+        return true;
+    });
+
     private async Task FlushAsync()
     {
         var (isNew, activity) = await ObserveAsync(needsPicture: false);
@@ -218,10 +241,10 @@ internal sealed class BenchLog : ICommandObserver
     /// <summary>Of two pasted commands, the second would otherwise get the blame or the credit for the first.</summary>
     private Task CatchUpAsync()
     {
-        if (_grader is null || Interlocked.Exchange(ref _gradingsDue, 0) <= 0) return Task.CompletedTask;
+        if (_benches.Grader is not { } grader || Interlocked.Exchange(ref _gradingsDue, 0) <= 0) return Task.CompletedTask;
         return Interlocked.Increment(ref _catchUps) > MaxCatchUps
             ? Task.CompletedTask
-            : _grader.CatchUpAsync(_run.Session.Id, CancellationToken.None);
+            : grader.CatchUpAsync(_run.Session.Id, CancellationToken.None);
     }
 
     private Task Enqueue(Func<Task> work)

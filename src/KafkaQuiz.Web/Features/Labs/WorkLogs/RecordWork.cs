@@ -18,7 +18,7 @@ internal sealed class RecordWork(WorkLogWriter writer, PracticeBenches benches, 
         lock (_attaching)
         {
             if (bench.Log is { } present) return present;
-            var log = new BenchLog(run, bench, writer, benches.Grader, time);
+            var log = new BenchLog(run, bench, writer, benches, time);
             foreach (var terminal in bench.Terminals) terminal.Observer = log;
             return bench.Log = log;
         }

@@ -42,6 +42,10 @@ internal static class StepWords
             T($"실수 후 {NameTask(step.Text, lab)} 힌트 자동 표시", $"A hint was shown after a mistake: {NameTask(step.Text, lab)}"),
         StepKind.Hint => T($"{NameTask(step.Text, lab)} 힌트 보기", $"Opened a hint: {NameTask(step.Text, lab)}"),
         StepKind.Undo => T("되돌리기", "Undo"),
+        StepKind.Rollback when step.Text.Length > 0 => T(
+            $"서버가 갑자기 멈춰 #{step.Text}부터의 클러스터 변경이 사라짐", $"The server crashed: changes to the cluster from #{step.Text} on were lost"),
+        StepKind.Rollback => T(
+            "서버가 갑자기 멈춰 클러스터를 마지막 저장 상태에서 재개", "The server crashed, and the cluster went on from its last save"),
         StepKind.Clients => T("외부 클라이언트나 백그라운드 작업의 요청", "Requests of other clients or background jobs"),
         _ => T("채점기가 확인한 변화", "A change that the grader saw"),
     };

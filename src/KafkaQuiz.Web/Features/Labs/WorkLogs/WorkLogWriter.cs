@@ -1,5 +1,6 @@
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.WorkLogs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Workbench.WorkLogs;
@@ -10,8 +11,10 @@ namespace KafkaQuiz.Web.Features.Labs.WorkLogs;
 /// Stores changes of work logs. Each reads the log's state in its own transaction, so any node can make it. A log that cannot be written
 /// stops neither the lab nor its grading.
 /// </summary>
-internal sealed class WorkLogWriter(IDurableWriter writer, TimeProvider time, ILogger<WorkLogWriter> log)
+internal sealed class WorkLogWriter(IDurableWriter writer, IDatabaseReader reader, TimeProvider time, ILogger<WorkLogWriter> log)
 {
+    private const int StepsMaskedAtOnce = 50;
+
     /// <returns>What <paramref name="edit"/> returned; the default if nothing was stored.</returns>
     public Task<T?> EditAsync<T>(LabSession session, StepMask mask, Func<WorkLogEditor, ValueTask<T>> edit)
     {
@@ -56,17 +59,22 @@ internal sealed class WorkLogWriter(IDurableWriter writer, TimeProvider time, IL
 
     /// <summary>Masks the stored steps again, because a word in them may have become a password since.</summary>
     /// <returns>False if that failed.</returns>
-    public Task<bool> MaskAsync(LabSession session, StepMask mask) => WriteAsync<bool>(session, async database =>
+    /// <remarks>A long log takes seconds, and on SQLite everybody's saves wait for a transaction. So only the changes are made in one.</remarks>
+    public Task<bool> MaskAsync(LabSession session, StepMask mask) => TryAsync(session, async () =>
     {
-        foreach (var row in await WorkLogRows.ListAsync(database, session.Id))
+        for (int after = 0; ;)
         {
-            byte[] picture = StepPicture.Read(row.Picture) is { } cluster ? StepPicture.Write(cluster, mask) : [];
-            var masked = ToRow(session.Id, mask.Apply(WorkStep.Parse(row.Content)), picture);
-            if (masked.Content != row.Content || !picture.AsSpan().SequenceEqual(row.Picture))
-                await WorkLogRows.SaveAsync(database, masked, keepsPicture: false);
-        }
+            var rows = await reader.ReadAsync(
+                database => WorkLogRows.ListAfterAsync(database, session.Id, after, StepsMaskedAtOnce), CancellationToken.None);
+            if (rows.Count == 0) return true;
 
-        return true;
+            var changes = rows.Select(row => (Read: row, Masked: Mask(row, mask))).Where(pair => Differ(pair.Read, pair.Masked)).ToList();
+            bool isDone = changes.Count == 0
+                || await writer.WriteForLearnerAsync(session.LearnerId, database => ReplaceAsync(database, changes), CancellationToken.None);
+
+            // Otherwise one of them has changed meanwhile, and they are read again.
+            if (isDone) after = rows[^1].Number;
+        }
     });
 
     internal static WorkLogStep ToRow(Guid session, WorkStep step, byte[] picture) => new()
@@ -80,14 +88,33 @@ internal sealed class WorkLogWriter(IDurableWriter writer, TimeProvider time, IL
         Picture = picture,
     };
 
+    private static WorkLogStep Mask(WorkLogStep row, StepMask mask)
+    {
+        byte[] picture = StepPicture.Read(row.Picture) is { } cluster ? StepPicture.Write(cluster, mask) : [];
+        return ToRow(row.SessionId, mask.Apply(WorkStep.Parse(row.Content)), picture);
+    }
+
+    private static bool Differ(WorkLogStep first, WorkLogStep second) =>
+        first.Content != second.Content || !first.Picture.AsSpan().SequenceEqual(second.Picture);
+
+    private static async ValueTask<bool> ReplaceAsync(IWriteTransaction database, List<(WorkLogStep Read, WorkLogStep Masked)> changes)
+    {
+        bool isDone = true;
+        foreach (var (read, masked) in changes) isDone &= await WorkLogRows.TryReplaceAsync(database, read, masked);
+        return isDone;
+    }
+
     private static async ValueTask<bool> HasPassedAsync(IWriteTransaction database, LabSession session) =>
         (await CompletionLookups.PrerequisitesAsync(database, session.LearnerId)).Labs.Contains(session.LabId);
 
-    private async Task<T?> WriteAsync<T>(LabSession session, Func<IWriteTransaction, ValueTask<T?>> work)
+    private Task<T?> WriteAsync<T>(LabSession session, Func<IWriteTransaction, ValueTask<T?>> work) =>
+        TryAsync(session, async () => await writer.WriteForLearnerAsync(session.LearnerId, work, CancellationToken.None));
+
+    private async Task<T?> TryAsync<T>(LabSession session, Func<Task<T?>> work)
     {
         try
         {
-            return await writer.WriteForLearnerAsync(session.LearnerId, work, CancellationToken.None);
+            return await work();
         }
         catch (ObjectDisposedException)
         {

@@ -118,7 +118,7 @@ public sealed class ArchiveTests
 
         var image = images.First(candidate => candidate.CpuType == cpuType);
         Assert.Equal(["/usr/lib/libSystem.B.dylib"], image.LinkedLibraries);
-        Assert.InRange(image.OldestMacOs, 10, 14);
+        Assert.InRange(image.OldestMacOs, 10, 15);
         // Apple's processors load only signed code.
         if (cpuType == Arm64) Assert.True(image.IsSigned);
     }

@@ -12,7 +12,9 @@ public static class QuestionMarkdown
 
     private static readonly MarkdownPipeline withoutTables = new MarkdownPipelineBuilder().DisableHtml().Build();
 
-    /// <summary>The pipeline for a text. One that exceeds <see cref="MarkdownTables"/>, stored or in a preview, shows its tables as text.</summary>
+    /// <summary>
+    /// The pipeline for a text. One that exceeds <see cref="MarkdownTables"/>, stored or in a preview, shows its tables as text.
+    /// </summary>
     public static MarkdownPipeline GetPipeline(string markdown) => MarkdownTables.FindExcess(markdown) is null ? withTables : withoutTables;
 
     public static string ToHtml(string markdown) => Markdown.ToHtml(markdown, GetPipeline(markdown));

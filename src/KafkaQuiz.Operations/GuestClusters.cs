@@ -7,7 +7,9 @@ namespace KafkaQuiz.Operations;
 /// </summary>
 internal static class GuestClusters
 {
-    /// <summary>The guests' clusters that do not fit. Together they may take as much as the database, and the smallest come first.</summary>
+    /// <summary>
+    /// The guests' clusters that do not fit. Together they may take as much as the database, and the smallest come first.
+    /// </summary>
     /// <param name="backup">The file, which has only the database yet.</param>
     /// <param name="attachments">The same, opened.</param>
     /// <param name="sizes">The bytes of each cluster, by its name: <c>LEARNER/SESSION</c>.</param>
@@ -16,7 +18,8 @@ internal static class GuestClusters
         var guests = attachments.ListGuests();
         long room = new FileInfo(backup).Length;
         HashSet<string> leftOut = [];
-        foreach (var (name, size) in sizes.Where(cluster => guests.Contains(Guid.Parse(cluster.Key.Split('/')[0]))).OrderBy(row => row.Value))
+        foreach (var (name, size) in sizes.Where(cluster => guests.Contains(Guid.Parse(cluster.Key.Split('/')[0])))
+            .OrderBy(row => row.Value))
         {
             room -= size;
             if (room < 0) leftOut.Add(name);

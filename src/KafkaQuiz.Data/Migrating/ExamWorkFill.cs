@@ -28,7 +28,8 @@ public static class ExamWorkFill
         """,
         // Before format 24, only the record of a make-up named the attempt that it replaced.
         $"""
-        UPDATE "LabSessions" SET "ExamId" = ({Exams} AND exam."Sittings" LIKE ('%' || LOWER(CAST("LabSessions"."Id" AS TEXT)) || '%') LIMIT 1)
+        UPDATE "LabSessions" SET "ExamId" =
+            ({Exams} AND exam."Sittings" LIKE ('%' || LOWER(CAST("LabSessions"."Id" AS TEXT)) || '%') LIMIT 1)
         WHERE "ExamId" IS NULL AND "LabId" IN (SELECT "Scope" FROM "Assignments" WHERE "Sittings" LIKE '%sessionId%');
         """,
         """UPDATE "BankNotes" SET "PublishedTitle" = "Title", "PublishedSection" = "Section" WHERE "Published" IS NOT NULL;""",

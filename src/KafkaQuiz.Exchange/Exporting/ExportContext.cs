@@ -8,7 +8,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Figures;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
-using Markdig;
 
 namespace KafkaQuiz.Exchange.Exporting;
 

@@ -68,7 +68,8 @@ internal static class ClassWithdrawals
             var kept = new Assignment { AccessCode = saved.AccessCode };
             if (saved.AccessCode.Length > 0 && today.AccessCode.Length > 0) kept.AccessCode = today.AccessCode;
             kept.SetSittings(saved.GetSittings().ConvertAll(
-                sitting => todaysCodes.GetValueOrDefault(sitting.Id) is { Length: > 0 } code ? sitting with { AccessCode = code } : sitting));
+                sitting => todaysCodes.GetValueOrDefault(sitting.Id) is { Length: > 0 } code
+                    ? sitting with { AccessCode = code } : sitting));
             if ((kept.AccessCode, kept.Sittings) == (saved.AccessCode, saved.Sittings)) continue;
 
             await database.Set<Assignment>().Where(row => row.Id == saved.Id).ExecuteUpdateAsync(

@@ -30,7 +30,9 @@ internal static class RosterWithdrawals
         return repeated;
     }
 
-    /// <summary>Whether undoing a change took an entry from an account. Undoing a split gives one, and is lost like other later work.</summary>
+    /// <summary>
+    /// Whether undoing a change took an entry from an account. Undoing a split gives one, and is lost like other later work.
+    /// </summary>
     private static bool TookEntry(Comparison change, RosterChange undone) =>
         undone.Kind == RosterChangeKind.Swap
         || (undone.Kind == RosterChangeKind.Merge && !change.Restored.Members.ContainsKey(undone.OtherId));
@@ -42,7 +44,8 @@ internal static class RosterWithdrawals
         var members = database.Set<ClassMember>();
         var first = await members.FindAsync([today.MemberId], cancel);
         var second = await members.FindAsync([today.OtherId], cancel);
-        if (first is not { IsUnverified: false, ErasedAt: null } || second is { IsUnverified: true } or { ErasedAt: not null }) return false;
+        if (first is not { IsUnverified: false, ErasedAt: null } || second is { IsUnverified: true } or { ErasedAt: not null })
+            return false;
         if (first.UserId is null && second?.UserId is null) return false;
 
         if (second is null)

@@ -22,7 +22,9 @@ internal sealed class WorkLogEditor(WorkLogState state, int count, Func<int, Val
     /// <summary>Beyond this, only steps that change a verdict stay.</summary>
     public const int MaxSteps = 10_000;
 
-    /// <summary>Beyond this <see cref="WorkLogState.Size"/>, commands are cut and lose their output, and only key steps get a picture.</summary>
+    /// <summary>
+    /// Beyond this <see cref="WorkLogState.Size"/>, commands are cut and lose their output, and only key steps get a picture.
+    /// </summary>
     public const int MaxSize = 512 * 1024;
 
     public const int MaxEvents = 16;

@@ -40,7 +40,9 @@ public enum StepKind
     /// <summary>The grader saw a change that no logged step explains.</summary>
     Observed,
 
-    /// <summary>After a crash, the cluster went on from its last save. The text is the number of the first step since, if there is one.</summary>
+    /// <summary>
+    /// After a crash, the cluster went on from its last save. The text is the number of the first step since, if there is one.
+    /// </summary>
     Rollback,
 }
 

@@ -172,7 +172,9 @@ internal sealed class EditAssignment(
         return hasLearnerStarted || !await Untouched(edited.Id).AnyAsync(cancellationToken) ? Begun() : null;
     }
 
-    /// <summary>Call it before the edit is stored. A shorter time ends attempts at a practical exam now, not at a time that has passed.</summary>
+    /// <summary>
+    /// Call it before the edit is stored. A shorter time ends attempts at a practical exam now, not at a time that has passed.
+    /// </summary>
     private async Task EndCutAttemptsAsync(Assignment edited, Guid by, CancellationToken cancellationToken)
     {
         if (!edited.IsPracticalExam()) return;

@@ -32,7 +32,9 @@ internal sealed class AccountStore(
     public override Task ReplaceCodesAsync(User user, IEnumerable<string> recoveryCodes, CancellationToken cancellationToken) =>
         base.ReplaceCodesAsync(user, recoveryCodes.Select(code => recoveryHasher.Hash(user.Id, code)), cancellationToken);
 
-    /// <remarks>Identity's own method would pass the remaining hashes to <see cref="ReplaceCodesAsync"/>, which hashes them again.</remarks>
+    /// <remarks>
+    /// Identity's own method would pass the remaining hashes to <see cref="ReplaceCodesAsync"/>, which hashes them again.
+    /// </remarks>
     public override async Task<bool> RedeemCodeAsync(User user, string code, CancellationToken cancellationToken)
     {
         string[] stored = (await GetTokenAsync(user, TokenProvider, RecoveryCodesToken, cancellationToken) ?? "").Split(';');

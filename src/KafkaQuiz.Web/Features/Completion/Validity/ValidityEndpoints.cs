@@ -50,7 +50,8 @@ internal static class ValidityEndpoints
         string months = form["months"].ToString();
         var typed = new ValidityForm(
             string.IsNullOrWhiteSpace(months) ? null : TypedNumber.Whole(months, "개월") ?? 0, [.. form["renewal"].OfType<string>()]);
-        int lifted = typed.Months is null && !form.ContainsKey(ConfirmedField) ? await validity.CountExpiringAsync(id, cancellationToken) : 0;
+        int lifted =
+            typed.Months is null && !form.ContainsKey(ConfirmedField) ? await validity.CountExpiringAsync(id, cancellationToken) : 0;
         if (lifted > 0)
         {
             return new RazorComponentResult<ValidityPage>(new { Seat = seat, Typed = typed, Lifted = lifted })

@@ -91,7 +91,9 @@ internal sealed class LabExams(ContextReader reader, TimeProvider time)
         return null;
     }
 
-    /// <summary>The exam of which a session is the current attempt. Pages ask every few seconds, so it reads neither lab nor evidence.</summary>
+    /// <summary>
+    /// The exam of which a session is the current attempt. Pages ask every few seconds, so it reads neither lab nor evidence.
+    /// </summary>
     /// <returns>Null if the learner has no such session, or it is no exam.</returns>
     public async Task<LabExam?> FindAsync(Guid learner, Guid session, CancellationToken cancellationToken)
     {

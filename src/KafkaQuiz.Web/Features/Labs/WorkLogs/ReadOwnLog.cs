@@ -101,7 +101,9 @@ internal sealed class ReadOwnLog(
         return found.Find(row => !row.Assignment.HoldsResults(time.GetUtcNow()))?.Standing;
     }
 
-    /// <summary>Besides an exam's own logs, that of her homework is withheld while she sits an exam on the same lab: it is a solution.</summary>
+    /// <summary>
+    /// Besides an exam's own logs, that of her homework is withheld while she sits an exam on the same lab: it is a solution.
+    /// </summary>
     private async Task<bool> IsWithheldAsync(LabSession session, CancellationToken cancellationToken)
     {
         if (await exams.IsRestrictedAsync(session, cancellationToken)) return true;

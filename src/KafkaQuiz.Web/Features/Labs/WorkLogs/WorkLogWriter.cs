@@ -59,7 +59,9 @@ internal sealed class WorkLogWriter(IDurableWriter writer, IDatabaseReader reade
 
     /// <summary>Masks the stored steps again, because a word in them may have become a password since.</summary>
     /// <returns>False if that failed.</returns>
-    /// <remarks>A long log takes seconds, and on SQLite everybody's saves wait for a transaction. So only the changes are made in one.</remarks>
+    /// <remarks>
+    /// A long log takes seconds, and on SQLite everybody's saves wait for a transaction. So only the changes are made in one.
+    /// </remarks>
     public Task<bool> MaskAsync(LabSession session, StepMask mask) => TryAsync(session, async () =>
     {
         for (int after = 0; ;)
@@ -70,7 +72,8 @@ internal sealed class WorkLogWriter(IDurableWriter writer, IDatabaseReader reade
 
             var changes = rows.Select(row => (Read: row, Masked: Mask(row, mask))).Where(pair => Differ(pair.Read, pair.Masked)).ToList();
             bool isDone = changes.Count == 0
-                || await writer.WriteForLearnerAsync(session.LearnerId, database => ReplaceAsync(database, changes), CancellationToken.None);
+                || await writer.WriteForLearnerAsync(
+                    session.LearnerId, database => ReplaceAsync(database, changes), CancellationToken.None);
 
             // Otherwise one of them has changed meanwhile, and they are read again.
             if (isDone) after = rows[^1].Number;

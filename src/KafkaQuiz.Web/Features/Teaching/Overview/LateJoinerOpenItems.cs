@@ -11,7 +11,9 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Overview;
 
-/// <summary>Reports the learners who wait to be admitted to an open exam. An exam can be open for weeks with nobody at its live view.</summary>
+/// <summary>
+/// Reports the learners who wait to be admitted to an open exam. An exam can be open for weeks with nobody at its live view.
+/// </summary>
 internal sealed class LateJoinerOpenItems(KafkaQuizDbContext database, ContextReader reader, CurrentCourse course, TimeProvider time)
     : IOpenItemSource
 {

@@ -6,6 +6,9 @@
 
 fail() { printf '%s\n' "$@" >&2; exit 1; }
 
+# The commit that is checked out; nothing if a file differs from it.
+clean_commit() { [ -z "$(git status --porcelain 2>&1)" ] && git rev-parse HEAD; }
+
 need_dotnet() {
   command -v dotnet >/dev/null 2>&1 || fail \
     ".NET SDK 11이 필요합니다. https://dotnet.microsoft.com/download 에서 설치한 뒤 다시 실행해 주세요." \
@@ -42,7 +45,7 @@ compile() { # project or solution, properties…
   return "${PIPESTATUS[0]}"
 }
 
-# Adds up the reports of ./test; eng/test-report/Program.cs lists its commands.
+# Adds up the reports of ./test in the given folders.
 test_report() { dotnet eng/test-report/bin/Release/net11.0/KafkaQuiz.TestReport.dll "$@"; }
 
 lacks_browser_libraries() { # project or solution

@@ -5,7 +5,6 @@ set -uo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." || exit 1
 . eng/build.sh
 . eng/lint-tools.sh
-. eng/test-groups.sh
 need_dotnet
 
 failures=""
@@ -53,16 +52,10 @@ check_using_order() {
   return 1
 }
 
-check_watched_paths() {
-  git rev-parse --git-dir >/dev/null 2>&1 || { not_checked "The paths in $group_table" "this is no git checkout"; return; }
-  ! unknown_watched_paths | sed "s|^|$group_table watches a path without files: |" | grep .
-}
-
 check analyzers build_with_analyzers
 [ -z "$failures" ] || exit 2
 check format check_format
 check using-order check_using_order
-check watched-paths check_watched_paths
 check vulnerabilities eng/check-vulnerabilities.sh
 check browser-scripts eng/check-scripts.sh
 check css-python-starters eng/check-new-code.sh

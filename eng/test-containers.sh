@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced by .ci/run. On a machine without a container engine, it starts one for the labs' replays (Testcontainers) and the tests of
+# Sourced by .ci/run --all. On a machine without a container engine, it starts one for the labs' replays (Testcontainers) and the tests of
 # Docker commands and Compose files, and stops it on exit. KAFKAQUIZ_TEST_CONTAINERS names a folder with two programs: `engine start|stop`,
 # whose start prints the variables to export, and `kafka-image`, which builds apache/kafka. If the engine cannot run containers, the
 # replays use KAFKA_HOME and the other tests are skipped.

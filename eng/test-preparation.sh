@@ -2,32 +2,33 @@
 # Sourced by .ci/run: everything that the tests need, from the one build of the run. Sets "lint" and "packaging" to 0 if they succeeded.
 # shellcheck disable=SC2034 # .ci/run reads them
 
-prepare_tests() { # groups separated by commas, whether to lint
+prepare_tests() { # the first part to run; the linters belong to the gate
   local builder linter=""
   [ -z "${KAFKA_HOME:-}" ] && [ -d ../shared/kafka ] && KAFKA_HOME=$(readlink -f ../shared/kafka) && export KAFKA_HOME
-  [ -d ../shared/containers ] && : "${KAFKAQUIZ_TEST_CONTAINERS:=$(readlink -f ../shared/containers)}"
 
   # Installing, linting and packing each leave a core idle, so two steps run side by side.
   build_for_tests &
   builder=$!
   . eng/test-tools.sh
-  . eng/test-containers.sh
-  . eng/test-components.sh
   wait "$builder"
   # This does nothing, unless the first build lacked a program that is installed by now.
   build_for_tests || exit 1
 
   lint=0 packaging=0
-  if [ -n "$2" ]; then
+  if [ "$1" = gate ]; then
     eng/lint.sh &
     linter=$!
   fi
   export KAFKAQUIZ_TEST_PACKAGES=$PWD/artifacts/packages
   pack "$KAFKAQUIZ_TEST_PACKAGES" || packaging=1
   [ -z "$linter" ] || wait "$linter" || lint=1
-  case ",$1," in *,archives,*) prepare_archives || packaging=1 ;; esac
   [ "$packaging" = 1 ] || use_precompiled_assemblies
   echo "Prepared the tests in $SECONDS s."
+}
+
+prepare_external_tests() { # parts…
+  . eng/test-conformance.sh
+  case " $* " in *" EndToEnd "*) prepare_archives && use_precompiled_assemblies || packaging=1 ;; esac
 }
 
 # With 256 MiB between collections, the compiler spends less time on them.

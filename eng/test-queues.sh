@@ -47,16 +47,6 @@ run_queue() { # jobs, how many at a time, niceness
   [ -z "$1" ] || nice -n "$3" xargs -P "$2" -L 1 env <<<"$1"
 }
 
-# Runs the failed tests with the trait SecondTry once more, alone.
-run_second_tries() { # output folder
-  local tries
-  tries=$(test_report second-tries "$1")
-  [ -n "$tries" ] || return 0
-  printf '\nOnce more, alone:\n'
-  printf '%s\n' -parallelMode none >"$1/again/options"
-  xargs -L 1 eng/test-project.sh "$1/again" <<<"$tries"
-}
-
 run_projects() { # output folder
   local jobs=${KAFKAQUIZ_TEST_JOBS:-$(getconf _NPROCESSORS_ONLN)} external others
   external=$(print_jobs "$1" "${external_projects[@]}")
@@ -68,5 +58,4 @@ run_projects() { # output folder
     # A pipeline keeps both queues in the foreground: programs in the background ignore Ctrl+C.
     { run_queue "$external" $((jobs / 2)) 0 >&3 3>&- | run_queue "$others" "$jobs" 5 3>&-; } 3>&1
   fi
-  run_second_tries "$1"
 }

@@ -4,10 +4,11 @@ on:
   push:
     branches: [main]
   pull_request:
-  # The nightly and manual runs take all groups of tests.
+  # A change gets the gate. All other runs, also the one for a release, are conformance.
   schedule:
     - cron: "17 18 * * *"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -20,14 +21,11 @@ jobs:
   test:
     name: Lint and test (Debian)
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 90 || 240 }}
-    permissions:
-      actions: read
-      contents: read
+    timeout-minutes: ${{ (github.event_name == 'pull_request' || (github.event_name == 'push' && github.ref_type == 'branch')) && 90 || 360 }}
     # .ci/run installs Chromium, PostgreSQL and the Kafka clients from Debian, as root.
     container: debian:12
     env:
-      FULL_RUN: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+      FULL_RUN: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag' }}
       KAFKA_HOME: /opt/kafka
       # The runner mounts its Docker socket here, but publishes ports outside this container. The job "containers" uses that engine.
       KAFKAQUIZ_TEST_CONTAINERS: none
@@ -36,11 +34,11 @@ jobs:
       - name: Install what the actions and Kafka need
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates curl git jq libatomic1 libicu72 openjdk-17-jdk-headless openssl tzdata
+          apt-get install -y --no-install-recommends ca-certificates curl git libatomic1 libicu72 openjdk-17-jdk-headless openssl tzdata
           git config --system --add safe.directory '*'
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
-          # The test groups and the upgrade test need earlier commits.
+          # The upgrade tests need earlier commits.
           fetch-depth: 0
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
@@ -69,34 +67,26 @@ jobs:
             for release in 3.9.2 4.0.0 4.4.0; do download "$release" "/opt/kafka-releases/$release"; done
             echo KAFKAQUIZ_TEST_RELEASES=/opt/kafka-releases >>"$GITHUB_ENV"
           fi
-      # The run of the previous tip may have failed or been cancelled. If no run has passed, .ci/run compares with the last release.
-      - name: Find the last commit of main that passed
-        if: env.FULL_RUN != 'true'
-        shell: bash
-        env:
-          TOKEN: ${{ github.token }}
-        run: |
-          runs="$GITHUB_API_URL/repos/$GITHUB_REPOSITORY/actions/workflows/ci.yml/runs?branch=main&event=push&status=success&per_page=1"
-          base=$(curl --fail --silent --show-error --retry 3 --header "Authorization: Bearer $TOKEN" "$runs" |
-            jq --raw-output '.workflow_runs[0].head_sha // empty')
-          echo "BASE=$base" >>"$GITHUB_ENV"
-          # .ci/run would also trust the commit at which a pull request branched from main.
-          git update-ref -d refs/remotes/origin/main
       - name: Lint and test
-        run: if [ "$FULL_RUN" = true ]; then .ci/run --all; else .ci/run ${BASE:+"--base=$BASE"}; fi
+        run: if [ "$FULL_RUN" = true ]; then .ci/run --all; else .ci/run; fi
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        if: env.FULL_RUN == 'true'
+        with:
+          name: conformance
+          path: artifacts/conformance/report.txt
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: failure()
         with:
           name: test-logs
           path: |
             artifacts/tests
-            artifacts/parts
+            artifacts/conformance
 
   containers:
     name: Tests that need a container engine
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -104,8 +94,12 @@ jobs:
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 26
       - run: docker pull apache/kafka:4.3.1
-      - run: ./test --groups=containers,installed
+      # Those that need a program which this runner lacks are skipped; the job "test" runs them.
+      - run: KAFKAQUIZ_TEST_INSTALLED=1 ./test --external
 
   build:
     name: Build (${{ matrix.os }})
@@ -120,6 +114,9 @@ jobs:
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 26
       - run: dotnet build KafkaQuiz.sln
       - name: Start the programs
         shell: bash

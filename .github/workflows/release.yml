@@ -9,8 +9,16 @@ permissions:
   contents: read
 
 jobs:
+  conformance:
+    name: Conformance
+    uses: ./.github/workflows/ci.yml
+
   packages:
     name: Packages
+    needs: conformance
+    permissions:
+      actions: read
+      contents: read
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -21,6 +29,10 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 26
+      - name: Fetch the report of conformance
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: gh run download "$GITHUB_RUN_ID" --name conformance --dir artifacts/conformance
       - name: Build and try the package for this platform
         run: eng/release.sh "$GITHUB_REF_NAME"
       - name: Build the packages for the other platforms
@@ -92,5 +104,7 @@ jobs:
       - uses: actions/setup-dotnet@a98b56852c35b8e3190ac28c8c2271da59106c68 # v6.0.0
         with:
           global-json-file: global.json
-      # The quick tests, and the slow ones that have no group and start no server process.
-      - run: dotnet test -c Release --filter "Category!=External&Category!=PostgreSql&FullyQualifiedName!~EndToEnd&Group!=browsers&Group!=classes&Group!=labs&Group!=postgresql&Group!=practice-cluster&Group!=real-kafka&Group!=tools"
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with:
+          node-version: 26
+      - run: dotnet test -c Release --filter "Category!=External&Category!=PostgreSql&Category!=Slow"

@@ -9,23 +9,20 @@ internal static class Summary
     public static bool Print(IReadOnlyList<TestRun> runs)
     {
         var passed = runs.SelectMany(run => run.Tests.Where(test => test.Passed)).ToList();
-        var passedLater = runs.SelectMany(run => run.Tests.Where(run.PassedAtSecondTry)).ToList();
-        var failed = runs.SelectMany(run => run.Tests.Where(run.HasFailed)).ToList();
+        var failed = runs.SelectMany(run => run.Tests.Where(test => test.Failed)).ToList();
         var unexpected = runs.Where(run => run.IsStrict).SelectMany(run => run.UnexpectedSkips()).ToList();
         var skipped = runs.SelectMany(run => run.Tests.Where(test => test.Skipped && !IsBenchmark(test))).Except(unexpected).ToList();
         var broken = runs.SelectMany(run => run.BrokenProjects).ToList();
 
         PrintStarts(runs);
         PrintList("Skipped:", skipped.Select(Describe));
-        PrintList("Passed at the second try (see their trait SecondTry):", passedLater.Select(Describe));
         PrintList("Passed with a warning:", passed.Where(test => test.Reason != "").Select(Describe));
         PrintList("Failed, because eng/tests/expected-skips.txt does not allow this skip or this many:", unexpected.Select(Describe));
         PrintList("Failed:", failed.Select(Describe).Concat(broken));
 
-        int passes = passed.Count + passedLater.Count;
         int failures = failed.Count + unexpected.Count + broken.Count;
-        Console.WriteLine($"\n{passes} passed, {failures} failed, {skipped.Count} skipped");
-        return failures == 0 && passes > 0;
+        Console.WriteLine($"\n{passed.Count} passed, {failures} failed, {skipped.Count} skipped");
+        return failures == 0 && passed.Count > 0;
     }
 
     /// <summary>Measurements and trials use the test runner, but one that nobody asked for is no gap in the tests.</summary>

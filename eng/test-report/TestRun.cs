@@ -7,16 +7,11 @@ namespace KafkaQuiz.TestReport;
 /// <summary>What one <c>./test</c> left behind: a folder for each pass, with the files that eng/test-project.sh describes.</summary>
 internal sealed class TestRun
 {
-    /// <summary>Where more tests failed, something is broken and further tries tell nothing new.</summary>
-    private const int MostFailuresForSecondTries = 10;
-
-    private readonly List<TestResult> _results = [];
-
     public TestRun(string folder)
     {
         Folder = folder;
         // Preparing Kafka's classes leaves logs of its own beside these folders.
-        string[] passes = ["again", "first", "postgresql"];
+        string[] passes = ["first", "postgresql"];
         var logs = passes.Select(pass => Path.Combine(folder, pass))
             .Where(Directory.Exists)
             .SelectMany(pass => Directory.GetFiles(pass, "*.log"));
@@ -30,20 +25,7 @@ internal sealed class TestRun
     /// <summary>The projects that crashed, were stopped, or failed outside their tests, as in the clean-up of a fixture.</summary>
     public List<string> BrokenProjects { get; } = [];
 
-    public IEnumerable<TestResult> Tests => _results.Where(test => test.Pass != "again");
-
-    public IEnumerable<TestResult> SecondTries() => Tests.Count(test => test.Failed && test.Pass == "first") > MostFailuresForSecondTries
-        ? []
-        : Tests.Where(test => test.Failed && test.HasSecondTry);
-
-    public bool PassedAtSecondTry(TestResult test)
-    {
-        if (!test.Failed || !test.HasSecondTry) return false;
-        var again = _results.Where(other => other.Pass == "again" && other.Method == test.Method).ToList();
-        return again.Any(other => other.Passed) && !again.Any(other => other.Failed);
-    }
-
-    public bool HasFailed(TestResult test) => test.Failed && !PassedAtSecondTry(test);
+    public List<TestResult> Tests { get; } = [];
 
     /// <summary>The skips that eng/tests/expected-skips.txt does not allow.</summary>
     public HashSet<TestResult> UnexpectedSkips()
@@ -61,15 +43,6 @@ internal sealed class TestRun
         return skips;
     }
 
-    /// <summary>The groups of which tests ran, and none failed or lacked a program or a container engine.</summary>
-    public IEnumerable<string> PassedGroups()
-    {
-        if (BrokenProjects.Count > 0) return [];
-        var withoutEngine = Tests.Where(test => test.Skipped && test.Reason.Contains("engine", StringComparison.Ordinal));
-        var notPassed = Tests.Where(HasFailed).Concat(UnexpectedSkips()).Concat(withoutEngine);
-        return Tests.SelectMany(test => test.Groups).Except(notPassed.SelectMany(test => test.Groups));
-    }
-
     private void Read(string log)
     {
         string project = Path.GetFileNameWithoutExtension(log);
@@ -77,8 +50,8 @@ internal sealed class TestRun
         string endFile = Path.ChangeExtension(log, "end");
         string end = File.Exists(endFile) ? File.ReadAllText(endFile).Trim() : "interrupted";
         var report = LoadReport(Path.ChangeExtension(log, "xml"));
-        var tests = report?.Descendants("test").Select(test => new TestResult(test, project, pass)).ToList() ?? [];
-        _results.AddRange(tests);
+        var tests = report?.Descendants("test").Select(test => new TestResult(test, pass)).ToList() ?? [];
+        Tests.AddRange(tests);
 
         bool endedNormally = end == "exit code 0" || (end == "exit code 1" && tests.Any(test => test.Failed));
         string? problem = report switch

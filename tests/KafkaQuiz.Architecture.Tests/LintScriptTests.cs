@@ -74,7 +74,6 @@ public sealed class LintScriptTests : IDisposable
 
     [Theory]
     [Trait("Category", "External")]
-    [Trait("Group", "tools")]
     [InlineData("src/Site/new.css", "a { colour: red; }", "property-no-unknown")]
     [InlineData("src/Site/new.py", "import os", "F401")]
     [InlineData("tests/new.py", "port: int = \"9092\"", "reportAssignmentType")]

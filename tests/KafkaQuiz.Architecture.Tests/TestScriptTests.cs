@@ -12,7 +12,7 @@ public sealed class TestScriptTests : IDisposable
     private const string Project = "KafkaQuiz.Web.Tests";
 
     /// <summary>
-    /// It reports run-1.xml, or run-2.xml for a second try or on PostgreSQL. It notes its arguments and its database, and runs the file
+    /// It reports run-1.xml, or run-2.xml on PostgreSQL. It notes its arguments and its database, and runs the file
     /// <c>during</c> if there is one, which stands for a hanging test.
     /// </summary>
     private const string Runner = """
@@ -36,20 +36,6 @@ public sealed class TestScriptTests : IDisposable
     private string[] Calls => File.ReadAllLines(Path.Combine(_root, "calls"));
 
     public void Dispose() => Directory.Delete(_root, recursive: true);
-
-    [Theory]
-    [InlineData("Pass", 0, "2 passed, 0 failed, 0 skipped")]
-    [InlineData("Fail", 1, "1 passed, 1 failed, 0 skipped")]
-    public async Task A_failed_test_with_the_trait_is_judged_by_a_second_try(string second, int expectedCode, string counts)
-    {
-        Report(1, Test("Pass", "One"), WithSecondTry(Test("Fail", "Browser", "External")));
-        Report(2, Test(second, "Browser", "External"));
-
-        var (code, output) = await RunAsync();
-
-        Assert.Equal((expectedCode, counts), (code, output[^1]));
-        Assert.Contains("-method C.Browser -parallelMode none -result-xml", Calls[1], StringComparison.Ordinal);
-    }
 
     [Theory]
     [InlineData("A measurement for an idle machine: set KAFKAQUIZ_MEASURE=1", 0, "1 passed, 0 failed, 0 skipped")]
@@ -127,36 +113,40 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Fact]
-    public async Task A_failed_test_without_the_trait_gets_no_second_try()
+    public async Task A_failed_test_gets_no_second_try()
     {
-        Report(1, WithSecondTry(Test("Pass", "Browser")), Test("Fail", "Browser_crash", "External"));
-        Report(2, Test("Pass", "Browser_crash", "External"));
+        Report(1, Test("Pass", "One"), Test("Fail", "Two"));
 
         var (code, output) = await RunAsync();
 
         Assert.Equal((1, "1 passed, 1 failed, 0 skipped"), (code, output[^1]));
+        Assert.Single(Calls);
     }
 
     [Theory]
-    [InlineData("--quick", "Quick")]
-    [InlineData("--shuffle", "Quick Smoke")]
-    [InlineData("--all", "Quick Slow Race Smoke Journey Replay Nested")]
-    [InlineData("--groups=always", "Quick Slow Race")]
-    [InlineData("--groups=default,labs", "Quick Smoke Replay Nested")]
-    [InlineData("--groups=browsers", "Smoke Journey")]
-    [InlineData("--groups=browsers --filter=/*/*/ReplayTests", "Smoke Journey Replay")]
+    [InlineData("--quick", "Quick Roster")]
+    [InlineData("--shuffle", "Quick Roster Journey Lab")]
+    [InlineData("--gate", "Quick Roster Slow Race Journey Lab Replay Nested")]
+    [InlineData("--external", "Lab Kafka Upgrade")]
+    [InlineData("--all", "Quick Roster Slow Race Journey Lab Kafka Upgrade Replay Nested")]
+    [InlineData("Web", "Quick Roster Slow Race Journey Lab Kafka Upgrade Replay Nested")]
+    [InlineData("Web --quick", "Quick Roster")]
+    [InlineData("--external --filter=/*/*/ReplayTests", "Lab Kafka Upgrade Replay")]
     [InlineData("--filter=/*/*/ReplayTests+*", "Nested")]
-    public async Task The_filters_select_tests_by_their_traits(string arguments, string expected)
+    public async Task The_filters_select_tests_by_their_categories(string arguments, string expected)
     {
         FilteredTest[] tests =
         [
             new("Quick", "RuleTests"),
+            new("Roster", "RosterTests", "Category=BothDatabases"),
             new("Slow", "PageTests", "Category=Slow"),
             new("Race", "RaceTests", "Category=PostgreSql"),
-            new("Smoke", "JourneyTests", "Category=External", "Group=browsers", "Tier=Smoke"),
-            new("Journey", "JourneyTests", "Category=External", "Group=browsers"),
-            new("Replay", "ReplayTests", "Category=Slow", "Group=labs"),
-            new("Nested", "ReplayTests+FirstHalf", "Category=Slow", "Group=labs"),
+            new("Journey", "JourneyTests", "Category=Slow", "Category=Smoke"),
+            new("Lab", "KafkaTests", "Category=External", "Category=Smoke"),
+            new("Kafka", "KafkaTests", "Category=External"),
+            new("Upgrade", "UpgradeTests", "Category=Slow", "Category=External"),
+            new("Replay", "ReplayTests", "Category=Slow"),
+            new("Nested", "ReplayTests+FirstHalf", "Category=Slow"),
         ];
         Report(1, Test("Pass", "One"));
 
@@ -166,44 +156,39 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--groups=always", "Race")]
-    [InlineData("--groups=always,postgresql", "Race Roster")]
-    [InlineData("--groups=labs", "")]
-    [InlineData("--postgresql", "Race Roster")]
-    public async Task The_run_on_PostgreSQL_repeats_the_marked_tests_that_ran_on_SQLite(string argument, string expected)
+    [InlineData("--gate")]
+    [InlineData("--postgresql")]
+    public async Task The_run_on_PostgreSQL_repeats_the_marked_tests_that_ran_on_SQLite(string argument)
     {
         FilteredTest[] tests =
         [
             new("Page", "PageTests"),
-            new("Race", "RaceTests", "AlsoOnPostgreSql=always"),
-            new("Roster", "RosterTests", "AlsoOnPostgreSql=postgresql", "Category=Slow"),
-            new("Native", "RosterTests", "AlsoOnPostgreSql=postgresql", "Category=PostgreSql"),
-            new("Kafka", "RosterTests", "AlsoOnPostgreSql=postgresql", "Category=External"),
+            new("Race", "RaceTests", "Category=BothDatabases"),
+            new("Roster", "RosterTests", "Category=BothDatabases", "Category=Slow"),
+            new("Native", "RosterTests", "Category=BothDatabases", "Category=PostgreSql"),
+            new("Kafka", "RosterTests", "Category=BothDatabases", "Category=External"),
         ];
         Report(1, Test("Pass", "One"));
         Report(2, Test("Pass", "One"));
 
         await RunAsync(argument);
 
-        Assert.Equal(expected, FilteredTest.Select(tests, Calls.Single(call => call.StartsWith("postgresql", StringComparison.Ordinal))));
+        string call = Calls.Single(call => call.StartsWith("postgresql", StringComparison.Ordinal));
+        Assert.Equal("Race Roster", FilteredTest.Select(tests, call));
     }
 
     [Fact]
-    public async Task An_unknown_group_is_refused()
+    public async Task An_unknown_option_is_refused()
     {
-        var (code, output) = await RunAsync("--groups=browser");
+        var (code, output) = await RunAsync("--groups=browsers");
 
         Assert.Equal(1, code);
-        Assert.Contains("no such group", Assert.Single(output), StringComparison.Ordinal);
+        Assert.Contains("unknown option", Assert.Single(output), StringComparison.Ordinal);
     }
 
-    private static string WithSecondTry(string test) =>
-        test.Replace("</traits>", """<trait name="SecondTry" value="It may hang." /></traits>""", StringComparison.Ordinal);
-
-    private static string Test(string result, string method, string category = "", string reason = "") => $"""
+    private static string Test(string result, string method, string reason = "") => $"""
         <test name="C.{method}" result="{result}" type="C" method="{method}">
           <reason><![CDATA[{reason}]]></reason>
-          <traits><trait name="Category" value="{category}" /></traits>
         </test>
         """;
 

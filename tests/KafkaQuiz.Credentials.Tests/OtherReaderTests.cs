@@ -8,8 +8,7 @@ using KafkaQuiz.Credentials.Status;
 namespace KafkaQuiz.Credentials.Tests;
 
 /// <summary>The JavaScript libraries that wallets are built on read what we sign. OtherReaders/check.mjs asks them; eng/test-tools.sh installs them.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "tools")]
+[Trait("Category", "Slow")]
 public sealed class OtherReaderTests
 {
     private const int Revoked = 7;

@@ -7,7 +7,6 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Data.Tests;
 
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class BackupTests(TemporaryDatabase database) : IClassFixture<TemporaryDatabase>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -3,7 +3,7 @@ using KafkaQuiz.Replays.LocalKafka;
 namespace KafkaQuiz.Differential.Tests;
 
 /// <summary>The suite's one skip.</summary>
-[Trait("Group", "course-claims")]
+[Trait("Category", "External")]
 public sealed class RealKafkaIsThereTests
 {
     [Fact]

@@ -3,7 +3,6 @@ using KafkaQuiz.Differential.Tests.Clusters;
 namespace KafkaQuiz.Differential.Tests;
 
 /// <summary>The suite's own rules, with scripted runs in place of clusters.</summary>
-[Trait("Group", "practice-cluster")]
 public sealed class RerunTests
 {
     private const string Fenced = "[QuorumController id=1] Fencing broker 2 at epoch 7 because its session has timed out.";

@@ -12,7 +12,11 @@ public sealed class ScenarioAttribute([CallerFilePath] string? file = null, [Cal
 /// <summary>A test that exists only where there is a real Kafka. <see cref="RealKafkaIsThereTests"/> is skipped in place of all.</summary>
 [XunitTestCaseDiscoverer(typeof(WhereKafkaIs))]
 [AttributeUsage(AttributeTargets.Method)]
-public sealed class NeedsKafkaAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1) : FactAttribute(file, line);
+public sealed class NeedsKafkaAttribute([CallerFilePath] string? file = null, [CallerLineNumber] int line = -1)
+    : FactAttribute(file, line), ITraitAttribute
+{
+    public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new("Category", "External")];
+}
 
 /// <summary>See <see cref="NeedsKafkaAttribute"/>.</summary>
 public sealed class WhereKafkaIs : IXunitTestCaseDiscoverer

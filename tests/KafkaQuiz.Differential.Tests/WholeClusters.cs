@@ -5,7 +5,7 @@ using Xunit.Sdk;
 using Xunit.v3;
 
 [assembly: AssemblyFixture(typeof(ClusterPair))]
-[assembly: Trait("Category", "External")]
+[assembly: Trait("Category", "Slow")]
 [assembly: Xunit.v3.Parallelization(MaxThreads = 3)]
 [assembly: TestCollectionOrderer(typeof(WholeClustersFirst))]
 

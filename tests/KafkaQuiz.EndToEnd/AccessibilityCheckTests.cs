@@ -4,7 +4,6 @@ namespace KafkaQuiz.EndToEnd;
 
 /// <summary>The journeys pass if the accessibility check finds nothing, so it must be shown to find something.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class AccessibilityCheckTests(Chromium chromium)
 {
     [Theory]

@@ -3,7 +3,6 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd;
 
 /// <summary>Runs the tests in <c>tests/browser</c>, which are written for Node.js.</summary>
-[Trait("Group", "browsers")]
 public sealed class BrowserScriptTests(SharedServer shared)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "browser");
@@ -24,7 +23,6 @@ public sealed class BrowserScriptTests(SharedServer shared)
     }
 
     [Theory]
-    [Trait("Category", "External")]
     [InlineData("firefox", "firefox-esr")]
     [InlineData("webkit", "WebKitWebDriver")]
     public async Task A_guest_answers_a_quiz_and_solves_a_lab_in_another_browser_engine(string engine, string program)

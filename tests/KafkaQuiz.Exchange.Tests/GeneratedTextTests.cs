@@ -10,7 +10,6 @@ using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Exchange.Exporting;
 using KafkaQuiz.Exchange.Importing;
-using Markdig;
 
 namespace KafkaQuiz.Exchange.Tests;
 

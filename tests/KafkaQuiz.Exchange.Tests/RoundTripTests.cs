@@ -8,7 +8,6 @@ using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Exchange.Exporting;
 using KafkaQuiz.Exchange.Importing;
 using KafkaQuiz.TestKit;
-using Markdig;
 
 namespace KafkaQuiz.Exchange.Tests;
 

@@ -164,8 +164,7 @@ public sealed class ClientSmokeTests : IAsyncLifetime
     }
 
     [Fact]
-    [Trait("Category", "External")]
-    [Trait("Group", "practice-cluster")]
+    [Trait("Category", "Slow")]
     public async Task Kcat_produces_lists_and_consumes()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/kcat"), "kcat is not installed (apt-get install kcat)");

@@ -8,7 +8,6 @@ public sealed class FuzzTests
 {
     [Fact]
     [Trait("Category", "Slow")]
-    [Trait("Group", "practice-cluster")]
     public void Damaged_frames_decode_or_are_refused_and_never_take_more_memory_than_the_frame_warrants()
     {
         var frames = int.Parse(Environment.GetEnvironmentVariable("KAFKAQUIZ_FUZZ_FRAMES") ?? "200000", CultureInfo.InvariantCulture);

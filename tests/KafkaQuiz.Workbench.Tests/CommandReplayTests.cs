@@ -31,8 +31,6 @@ public sealed class CommandReplayTests
 
     [Theory]
     [MemberData(nameof(LabsWhoseCommandsFinishTasks))]
-    [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public async Task A_command_that_is_still_offered_after_a_wrong_attempt_finishes_its_task(string id)
     {
         var lab = ShippedCourse.Loaded.Content!.Full.Lab(id)!.For(1);

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Workbench.Tests;
 /// Every incident, replayed for each of its causes: correct attempts pass, flawed ones fail, and doing nothing earns nothing.
 /// </summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed class IncidentReplayTests
 {
     internal static IReadOnlyList<LabDefinition> Incidents { get; } =

@@ -37,7 +37,6 @@ public static class LabsOnPracticeClustersTests
     public static TheoryData<string> Third(int index) => [.. labs.Value.Where((_, position) => position % 3 == index).Select(lab => lab.Id)];
 
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public sealed class FirstThird
     {
         [Theory]
@@ -46,7 +45,6 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public sealed class SecondThird
     {
         [Theory]
@@ -55,7 +53,6 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public sealed class LastThird
     {
         [Theory]

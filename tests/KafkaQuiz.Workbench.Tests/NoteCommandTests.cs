@@ -31,7 +31,6 @@ public sealed partial class NoteCommandTests
 
     [Theory]
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     [MemberData(nameof(Notes))]
     public async Task Every_example_prints_what_its_note_shows(string section, Language language)
     {

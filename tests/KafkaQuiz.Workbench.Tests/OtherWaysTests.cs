@@ -12,7 +12,6 @@ namespace KafkaQuiz.Workbench.Tests;
 
 /// <summary>Correct work passes whichever client did it and in whichever order: labs solved otherwise than by their reference solution.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed class OtherWaysTests
 {
     private static readonly Lazy<IReadOnlyList<LabDefinition>> labs = new(() => ShippedCourse.Loaded.Content!.Labs);
@@ -23,7 +22,6 @@ public sealed class OtherWaysTests
     [InlineData("console")]
     [InlineData("Confluent.Kafka")]
     [InlineData("kafka-python")]
-    [Trait("Category", "External")]
     public Task Manual_commit_counts_whoever_commits(string client) => SolveAsync("manual-commit", async (lab, trial, servers) =>
     {
         var (group, topic, poison) = (lab.Vars["group"], lab.Vars["topic"], lab.Vars["poison"]);
@@ -81,7 +79,6 @@ public sealed class OtherWaysTests
     [Theory]
     [InlineData("kcat")]
     [InlineData("kafka-python")]
-    [Trait("Category", "External")]
     public Task Customers_stay_together_by_any_clients_partitioner(string client) => SolveAsync("same-key-same-partition", async (lab, _, servers) =>
     {
         var records = string.Concat(Enumerable.Range(0, 5).SelectMany(round => "dbca".Select(name => $"customer-{lab.Vars[name.ToString()]}:{round}\n")));
@@ -101,7 +98,6 @@ public sealed class OtherWaysTests
     });
 
     [Fact]
-    [Trait("Category", "External")]
     public Task A_round_trip_with_kcat_alone_whose_topic_an_admin_client_made() => SolveAsync("cli-roundtrip", async (lab, _, servers) =>
     {
         using (var admin = Admin(servers))
@@ -164,7 +160,6 @@ public sealed class OtherWaysTests
     });
 
     [Fact]
-    [Trait("Category", "External")]
     public Task An_admin_client_of_librdkafka_is_seen_to_try_while_the_quorum_is_lost() => SolveAsync("lose-the-quorum", async (lab, trial, servers) =>
     {
         await trial.EnterAsync("stop 1", Cancel);

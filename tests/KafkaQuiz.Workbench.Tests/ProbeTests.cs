@@ -25,7 +25,6 @@ public sealed class ProbeTests
     [Theory]
     [MemberData(nameof(LabsWithRealProgram))]
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public async Task A_lab_with_a_real_program_pays_nothing_without_work(string id)
     {
         var lab = Labs.Single(found => found.Id == id);

@@ -14,7 +14,6 @@ public sealed class ReplaySettlingTests
     [InlineData("classic")]
     [InlineData("consumer")]
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public async Task A_wrong_attempt_that_ends_during_a_rebalance_is_judged_after_it(string protocol)
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -8,7 +8,6 @@ public sealed class KafkaToolTableTests
 {
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task The_table_says_what_the_real_tools_print()
     {
         string? home = Environment.GetEnvironmentVariable("KAFKA_HOME");

@@ -3,7 +3,6 @@ using KafkaQuiz.Operations;
 namespace KafkaQuiz.Cli.Tests.Backup;
 
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class DamagedClusterTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kafkaquiz-damaged-cluster-").FullName;

@@ -6,7 +6,6 @@ using Microsoft.Data.Sqlite;
 namespace KafkaQuiz.Cli.Tests.Backup;
 
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class DamagedDatabaseTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kafkaquiz it's damaged ").FullName;

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Cli.Tests.Backup;
 /// </summary>
 [Trait("Category", "PostgreSql")]
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class ServiceCommandsTests : IDisposable
 {
     private const string Prefix = "sudo -u kafkaquiz /opt/kafkaquiz/kafkaquiz ";

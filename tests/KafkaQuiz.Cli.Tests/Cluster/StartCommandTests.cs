@@ -9,7 +9,6 @@ namespace KafkaQuiz.Cli.Tests.Cluster;
 
 /// <summary>`cluster start` as a program of its own.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "tools")]
 public sealed class StartCommandTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

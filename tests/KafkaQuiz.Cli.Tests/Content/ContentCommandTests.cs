@@ -5,7 +5,6 @@ namespace KafkaQuiz.Cli.Tests.Content;
 
 /// <summary>The command line as a program of its own, on a small course in a temporary folder.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "tools")]
 public sealed class ContentCommandTests : IDisposable
 {
     private const string Bank = """

@@ -15,7 +15,6 @@ namespace KafkaQuiz.Cli.Tests.Labs;
 
 /// <summary>A server's database with evaluations that an older version of a lab gave, and the command that grades them again.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "tools")]
 public sealed class LabRegradeTests : IAsyncLifetime
 {
     private const string Id = "six-partitions";

@@ -6,7 +6,6 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Cli.Tests.Server;
 
 [Trait("Category", "Slow")]
-[Trait("Group", "tools")]
 public sealed class RecoverAdminCommandTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kafkaquiz-recovery-").FullName;

@@ -63,7 +63,6 @@ public sealed class GroupTests : IAsyncLifetime
     [InlineData("partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor")]
     [InlineData("group.protocol=consumer")]
     [Trait("Category", "Slow")]
-    [Trait("Group", "real-kafka")]
     public async Task Members_share_a_topic_and_no_record_is_lost_or_read_twice(string property)
     {
         var consumer = $"kafka-console-consumer {Bootstrap} --topic orders --group billing --from-beginning --command-property {property} --command-property heartbeat.interval.ms=200";

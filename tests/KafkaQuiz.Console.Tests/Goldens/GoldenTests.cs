@@ -10,7 +10,6 @@ namespace KafkaQuiz.Console.Tests.Goldens;
 /// </summary>
 [Collection("one scenario at a time: they share a cluster")]
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class GoldenTests(RealKafka kafka)
 {
     internal static readonly string Folder = Path.Combine(Path.GetDirectoryName(ThisFile())!, "Scenarios");

@@ -46,7 +46,6 @@ public sealed class HelpPageTests
     [Theory]
     [MemberData(nameof(Pages))]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task The_real_tool_declares_the_same_options_in_other_words(string tool, string command)
     {
         var home = KafkaHome.Find(out var reason);

@@ -13,7 +13,6 @@ public sealed class HostileBrokerTests
     [InlineData("\0\0\0\u0008\0\0\0\u0001\0\0\0\0")]
     [InlineData("")]
     [Trait("Category", "Slow")]
-    [Trait("Group", "real-kafka")]
     public async Task A_server_that_is_no_broker_ends_in_the_tools_own_error(string answer)
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -85,7 +85,6 @@ public sealed class SchemaTests
     [Theory]
     [MemberData(nameof(Kinds))]
     [Trait("Category", "Slow")]
-    [Trait("Group", "tools")]
     public void Schema_and_parser_refuse_the_same_slips(string kind)
     {
         var node = JsonNode.Parse(Json(Samples.All[kind]).GetRawText())![0]!;
@@ -94,7 +93,6 @@ public sealed class SchemaTests
 
     [Fact]
     [Trait("Category", "Slow")]
-    [Trait("Group", "tools")]
     public void Schema_and_parser_refuse_the_same_slips_of_a_lab()
     {
         var node = JsonNode.Parse(Json(Samples.Lab).GetRawText())!;

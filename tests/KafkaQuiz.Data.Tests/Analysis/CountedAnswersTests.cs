@@ -17,7 +17,6 @@ namespace KafkaQuiz.Data.Tests.Analysis;
 public sealed class CountedAnswersOnSqliteTests(TemporaryDatabase database) : CountedAnswersTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class CountedAnswersOnPostgreSqlTests(PostgreSqlDatabase database) : CountedAnswersTests(database), IClassFixture<PostgreSqlDatabase>;
 
 /// <summary>What a server that has looked before tells of all answers, beside what the ledger itself says.</summary>

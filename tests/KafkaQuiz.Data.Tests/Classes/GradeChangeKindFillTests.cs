@@ -41,7 +41,6 @@ public sealed class GradeChangeKindFillTests(TemporaryDatabase database) : IClas
 
     [Fact]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "postgresql")]
     public async Task The_upgrade_gives_the_same_kinds_on_PostgreSQL()
     {
         string address = await (await PostgreSqlServer.SharedAsync(Token)).CreateDatabaseAsync(Token);

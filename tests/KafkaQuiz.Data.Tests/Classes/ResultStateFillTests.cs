@@ -78,7 +78,6 @@ public sealed class ResultStateFillTests(TemporaryDatabase database) : IClassFix
 
     [Fact]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "postgresql")]
     public async Task The_upgrade_fills_the_same_on_PostgreSQL()
     {
         string address = await (await PostgreSqlServer.SharedAsync(Token)).CreateDatabaseAsync(Token);

@@ -7,7 +7,6 @@ namespace KafkaQuiz.Data.Tests.Classes;
 public sealed class RosterRuleOnSqliteTests(TemporaryDatabase database) : RosterRuleTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class RosterRuleOnPostgreSqlTests(PostgreSqlDatabase database) : RosterRuleTests(database), IClassFixture<PostgreSqlDatabase>;
 
 public abstract class RosterRuleTests(ITestDatabase database)

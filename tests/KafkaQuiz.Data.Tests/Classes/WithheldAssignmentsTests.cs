@@ -8,7 +8,6 @@ public sealed class WithheldAssignmentsOnSqliteTests(TemporaryDatabase database)
     : WithheldAssignmentsTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class WithheldAssignmentsOnPostgreSqlTests(PostgreSqlDatabase database)
     : WithheldAssignmentsTests(database), IClassFixture<PostgreSqlDatabase>;
 

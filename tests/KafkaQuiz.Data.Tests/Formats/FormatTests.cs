@@ -11,7 +11,6 @@ namespace KafkaQuiz.Data.Tests.Formats;
 
 /// <summary>Databases and backups of every older version open whole.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class FormatTests(TemporaryDatabase database) : IClassFixture<TemporaryDatabase>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

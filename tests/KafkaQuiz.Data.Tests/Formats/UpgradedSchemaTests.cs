@@ -8,7 +8,6 @@ namespace KafkaQuiz.Data.Tests.Formats;
 
 /// <summary>Migrations hold no copy of the model, so these tests compare what they build with the schema of the model itself.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class UpgradedSchemaTests(TemporaryDatabase database) : IClassFixture<TemporaryDatabase>
 {
     // Defaults and the order of columns are left out: a column that is added later needs a default, and comes last.

@@ -11,7 +11,6 @@ namespace KafkaQuiz.Data.Tests.Operations;
 
 /// <summary>On the database of format 1, which holds a row of every table that there was.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class DatabaseMoveTests(TemporaryDatabase folder, PostgreSqlDatabase server) : IClassFixture<TemporaryDatabase>, IClassFixture<PostgreSqlDatabase>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Data.Tests.Operations;
 
 /// <summary>A passkey is a JSON document, which a move or a backup copies as it is.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class MovedPasskeyTests(TemporaryDatabase file, PostgreSqlDatabase server)
     : IClassFixture<TemporaryDatabase>, IClassFixture<PostgreSqlDatabase>
 {

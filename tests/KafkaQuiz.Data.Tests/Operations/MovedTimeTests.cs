@@ -7,7 +7,6 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Data.Tests.Operations;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class MovedTimeTests(TemporaryDatabase file) : IClassFixture<TemporaryDatabase>
 {
     private static readonly DateTimeOffset Now = new(2026, 12, 1, 9, 0, 0, TimeSpan.Zero);

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Data.Tests.Operations;
 public sealed class RestoringOnSqliteTests(TemporaryDatabase database) : RestoringTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class RestoringOnPostgreSqlTests(PostgreSqlDatabase database) : RestoringTests(database), IClassFixture<PostgreSqlDatabase>;
 
 /// <summary>A backup is restored into a server at which a learner answers.</summary>

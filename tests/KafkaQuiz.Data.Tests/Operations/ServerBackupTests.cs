@@ -9,7 +9,6 @@ namespace KafkaQuiz.Data.Tests.Operations;
 
 /// <summary>A backup only reads its source.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class ServerBackupTests(TemporaryDatabase folder) : IClassFixture<TemporaryDatabase>
 {
     private readonly string _file = Path.Combine(folder.Folder, $"{Guid.NewGuid()}.backup");

@@ -17,7 +17,6 @@ namespace KafkaQuiz.Data.Tests.Operations;
 public sealed class WithdrawalsOnSqliteTests(TemporaryDatabase database) : WithdrawalTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class WithdrawalsOnPostgreSqlTests(PostgreSqlDatabase database)
     : WithdrawalTests(database), IClassFixture<PostgreSqlDatabase>;
 

@@ -8,7 +8,6 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Data.Tests.PostgreSql;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class PostgreSqlEngineTests(PostgreSqlDatabase database) : IClassFixture<PostgreSqlDatabase>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Data.Tests.PostgreSql;
 
 /// <summary>What a restore leaves on a PostgreSQL server, also one that was killed.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class SchemaBesideTests(PostgreSqlDatabase database) : IClassFixture<PostgreSqlDatabase>
 {
     private static readonly DateTimeOffset Now = new(2026, 12, 1, 9, 0, 0, TimeSpan.Zero);

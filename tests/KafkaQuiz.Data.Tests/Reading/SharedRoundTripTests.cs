@@ -10,7 +10,6 @@ namespace KafkaQuiz.Data.Tests.Reading;
 
 /// <summary>Reads of different requests on PostgreSQL while all shared connections are busy.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class SharedRoundTripTests(PostgreSqlDatabase database) : IClassFixture<PostgreSqlDatabase>, IAsyncLifetime
 {
     private readonly List<Task> _blocked = [];

@@ -11,7 +11,6 @@ namespace KafkaQuiz.Data.Tests.Reviews;
 public sealed class MemoryWritesOnSqliteTests(TemporaryDatabase database) : MemoryWritesTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class MemoryWritesOnPostgreSqlTests(PostgreSqlDatabase database) : MemoryWritesTests(database), IClassFixture<PostgreSqlDatabase>;
 
 /// <summary>Memories follow from the ledger of grades: written with it, and counted again from all of it, they are the same.</summary>

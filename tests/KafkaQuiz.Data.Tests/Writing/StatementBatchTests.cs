@@ -9,7 +9,6 @@ public sealed class StatementBatchOnSqliteTests(TemporaryDatabase database)
     : StatementBatchTests(database), IClassFixture<TemporaryDatabase>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class StatementBatchOnPostgreSqlTests(PostgreSqlDatabase database)
     : StatementBatchTests(database), IClassFixture<PostgreSqlDatabase>;
 

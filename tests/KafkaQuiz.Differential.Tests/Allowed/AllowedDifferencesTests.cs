@@ -4,7 +4,6 @@ namespace KafkaQuiz.Differential.Tests.Allowed;
 
 /// <summary>The list is no longer than it has to be, and the suite no shorter than it says.</summary>
 [Collection(nameof(AfterScenarios))]
-[Trait("Group", "practice-cluster")]
 public sealed class AllowedDifferencesTests
 {
     private static readonly List<MethodInfo> Scenarios = [.. typeof(DifferentialTest).Assembly.GetTypes().SelectMany(t => t.GetMethods()).Where(m => m.GetCustomAttribute<ScenarioAttribute>() is not null)];

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 
 /// <summary>How much a consumer with auto-commit repeats after it was killed, decided by Kafka's own consumer (<c>Java/AutoCommit.java</c>).</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed class AutoCommitTests(ClusterPair clusters)
 {
     [NeedsKafka]

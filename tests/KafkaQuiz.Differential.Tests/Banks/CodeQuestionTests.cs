@@ -14,7 +14,6 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 /// client and must end as the key says (<c>Java/CodeReading.java</c>).
 /// </summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed partial class CodeQuestionTests(ClusterPair clusters, KafkaTools tools)
 {
     [NeedsKafka]

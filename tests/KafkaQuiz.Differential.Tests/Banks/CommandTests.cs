@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 
 /// <summary>Commands that learners are told to write work on a real Kafka.</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed class CommandTests(ClusterPair clusters, KafkaTools tools)
 {
     /// <summary>

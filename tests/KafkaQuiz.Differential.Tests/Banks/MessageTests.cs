@@ -5,7 +5,6 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 
 /// <summary>Errors that the banks quote are what Kafka says.</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed class MessageTests(ClusterPair clusters, KafkaTools tools)
 {
     [NeedsKafka]

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 
 /// <summary>What the banks say of a single node's settings file, tried on such a node: it is formatted, started, asked, and started again.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class NodeTests(KafkaTools tools)
 {
     private const string Settings = "config/node.properties";

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Banks;
 
 /// <summary>Settings that the banks name are Kafka's, and so are their defaults.</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed partial class SettingTests(ClusterPair clusters, KafkaTools tools)
 {
     private const string MetaProperties = "meta.properties";

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Incidents;
 
 /// <summary>What the applications of incidents log, held against the log of the real Java client (<c>Java/ClientFaults.java</c>).</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed class ClientLogTests(ClusterPair clusters)
 {
     [NeedsKafka]

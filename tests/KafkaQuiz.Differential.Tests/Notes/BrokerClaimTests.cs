@@ -13,7 +13,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about a broker's settings file, identity, listeners and disks.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class BrokerClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly OwnNode _node = new(tools);

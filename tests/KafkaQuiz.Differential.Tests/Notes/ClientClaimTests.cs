@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about producers and consumers, held against what the Java client did in <see cref="ClientRun"/>.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class ClientClaimTests(ClientRun seen, KafkaTools tools) : IClassFixture<ClientRun>
 {
     [NeedsKafka]

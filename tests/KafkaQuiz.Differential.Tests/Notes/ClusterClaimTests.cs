@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about a cluster in which nothing fails, tried on one that the tests share.</summary>
 [Collection(nameof(OwnClusters))]
-[Trait("Group", "course-claims")]
 public sealed class ClusterClaimTests(SharedCluster shared, KafkaTools tools) : IClassFixture<SharedCluster>
 {
     private BrokersWithOwnController Cluster => shared.Cluster;

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about Docker Compose. The services only wait, because none of these claims needs a broker.</summary>
 [Collection(nameof(OwnContainers))]
-[Trait("Group", "containers")]
 public sealed class ComposeClaimTests
 {
     private const string OfProject = "--quiet --filter label=com.docker.compose.project=$NAME";

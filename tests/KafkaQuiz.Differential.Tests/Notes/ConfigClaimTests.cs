@@ -4,7 +4,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about changing a running node's settings, tried with <c>kafka-configs</c> on a single node.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class ConfigClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private const string Settings = "claims.properties";

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about containers, images and volumes.</summary>
 [Collection(nameof(OwnContainers))]
-[Trait("Group", "containers")]
 public sealed class ContainerClaimTests
 {
     private const string Tools = "docker exec -i $NAME /opt/kafka/bin/";

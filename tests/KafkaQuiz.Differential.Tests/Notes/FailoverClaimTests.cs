@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about nodes that stop, return and join. Each test has a cluster of its own.</summary>
 [Collection(nameof(OwnClusters))]
-[Trait("Group", "course-claims")]
 public sealed class FailoverClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly BrokersWithOwnController _cluster = new(tools);

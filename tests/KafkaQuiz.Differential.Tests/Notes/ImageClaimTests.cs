@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 /// which is in Kafka's jars and needs no Docker.
 /// </summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "containers")]
 public sealed class ImageClaimTests
 {
     private const string ClusterId = "4L6g3nShT-eMCtK--X86sw";

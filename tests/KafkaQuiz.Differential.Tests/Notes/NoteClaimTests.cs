@@ -10,7 +10,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>Settings that the notes show, and claims of notes and questions that are easy to get wrong, tried on a real Kafka.</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed class NoteClaimTests(ClusterPair clusters, KafkaTools tools)
 {
     private static readonly Dictionary<string, string> TwoInSync = new() { ["min.insync.replicas"] = "2" };

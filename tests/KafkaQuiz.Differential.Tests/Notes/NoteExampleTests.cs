@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>The code examples of the notes, taken from the notes themselves, compile and do on a real Kafka what their text says.</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed class NoteExampleTests(ClusterPair clusters, KafkaTools tools)
 {
     /// <summary>What a consumer example finds in its topic.</summary>

@@ -5,7 +5,6 @@ using YamlDotNet.Serialization.NamingConventions;
 namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary><c>Notes/claims.yaml</c> accounts for every paragraph of the notes. These tests need no Kafka.</summary>
-[Trait("Group", "course-claims")]
 public sealed class NoteIndexTests
 {
     private static readonly string[] Reasons =

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>The names, defaults and rules of settings in the prose of the notes are Kafka's.</summary>
 [Collection(nameof(CourseBanks))]
-[Trait("Group", "course-claims")]
 public sealed partial class NoteSettingTests(ClusterPair clusters)
 {
     private static readonly string[] Scopes = ["producer", "consumer", "broker", "topic"];

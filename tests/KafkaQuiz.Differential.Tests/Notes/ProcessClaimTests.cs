@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about a node as a process: its signals, sockets and threads. Each test starts a JVM for its node.</summary>
 [Collection(nameof(OwnClusters))]
-[Trait("Group", "course-claims")]
 public sealed class ProcessClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     /// <summary>Supplies the files and the client. It is not started in the JVM of the tools.</summary>

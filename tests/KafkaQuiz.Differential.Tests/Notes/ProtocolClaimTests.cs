@@ -11,7 +11,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>The table of security protocols in note 7.4, tried on one node that has a listener for each.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class ProtocolClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private const string Login = "org.apache.kafka.common.security.plain.PlainLoginModule required user_ann=\"right\";";

@@ -2,7 +2,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about the majority of the controllers. Each test has a quorum of its own.</summary>
 [Collection(nameof(OwnClusters))]
-[Trait("Group", "course-claims")]
 public sealed class QuorumClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly Controllers _controllers = new(tools);

@@ -4,7 +4,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about earlier releases, as far as Kafka can still format a cluster for them.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class ReleaseClaimTests(KafkaTools tools)
 {
     [NeedsKafka]

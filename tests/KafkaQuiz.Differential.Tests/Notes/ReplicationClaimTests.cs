@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>Claims of notes and questions that need an exact ISR, or a controller that outlives two brokers.</summary>
 [Collection(nameof(OwnClusters))]
-[Trait("Group", "course-claims")]
 public sealed class ReplicationClaimTests(KafkaTools tools)
 {
     /// <summary>Notes 2.3, 3.5 and 5.4.</summary>

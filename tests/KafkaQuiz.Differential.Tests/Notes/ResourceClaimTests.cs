@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes of chapters 10 to 16 say about the resources that a broker uses. No test changes a kernel setting.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class ResourceClaimTests(KafkaTools tools) : IAsyncDisposable
 {
     private readonly OwnNode _node = new(tools);

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about the programs around Kafka: the Docker client and its plugin, curl and iostat.</summary>
 [Collection(nameof(OwnContainers))]
-[Trait("Group", "course-claims")]
 public sealed class SetupClaimTests
 {
     /// <summary>Stands in for the download of Compose: Docker takes any program that describes itself like this for a plugin.</summary>

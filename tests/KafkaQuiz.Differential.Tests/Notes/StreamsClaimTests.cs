@@ -2,7 +2,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What chapter 18 says, compared with what Kafka Streams did. A windowed result is "key@start-second count".</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class StreamsClaimTests(StreamsRun seen) : IClassFixture<StreamsRun>
 {
     [NeedsKafka]

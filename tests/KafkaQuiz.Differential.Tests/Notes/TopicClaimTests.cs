@@ -12,7 +12,6 @@ namespace KafkaQuiz.Differential.Tests.Notes;
 
 /// <summary>What the notes say about topics, their files, retention and compaction, tried on one node.</summary>
 [Collection(nameof(OwnNodes))]
-[Trait("Group", "course-claims")]
 public sealed class TopicClaimTests(SharedNode shared, KafkaTools tools) : IClassFixture<SharedNode>
 {
     private const long Hour = 3_600_000;

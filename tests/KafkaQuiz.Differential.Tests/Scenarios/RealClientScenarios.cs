@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios;
 
 /// <summary>What Confluent.Kafka (librdkafka) makes of both clusters.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class RealClientScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly TimeSpan Longest = Conversation.Longest;

@@ -5,7 +5,7 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd.Archives;
 
 /// <summary>The self-contained archives, as somebody has them who has no .NET. eng/try-archives.sh runs these tests.</summary>
-[Trait("Group", "archives")]
+[Trait("Category", "External")]
 public sealed class ArchiveTests
 {
     private const int Arm64 = 0x0100000C;

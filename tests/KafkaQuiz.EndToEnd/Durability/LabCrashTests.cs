@@ -1,6 +1,5 @@
 using System.Text.Json;
 using KafkaQuiz.EndToEnd.Support;
-using KafkaQuiz.TestKit;
 
 namespace KafkaQuiz.EndToEnd.Durability;
 
@@ -55,7 +54,8 @@ public sealed class LabCrashTests
     {
         await PostAsync(user, session + "/practice/terminal", new { line });
         await Patience.UntilAsync(
-            async () => !(await user.SendAsync(HttpMethod.Get, session + "/practice/terminal", null, Cancel)).GetProperty("busy").GetBoolean(),
+            async () => !(await user.SendAsync(HttpMethod.Get, session + "/practice/terminal", null, Cancel))
+                .GetProperty("busy").GetBoolean(),
             "the prompt");
     }
 

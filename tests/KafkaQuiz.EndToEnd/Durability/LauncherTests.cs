@@ -3,7 +3,6 @@ using KafkaQuiz.EndToEnd.Support;
 
 namespace KafkaQuiz.EndToEnd.Durability;
 
-[Trait("Category", "Slow")]
 public sealed class LauncherTests : IDisposable
 {
     private readonly string _home = Directory.CreateTempSubdirectory("kafkaquiz-home-").FullName;

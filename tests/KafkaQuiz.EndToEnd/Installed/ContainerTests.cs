@@ -8,7 +8,7 @@ namespace KafkaQuiz.EndToEnd.Installed;
 /// names another that holds its runtime (eng/container-images.sh). The release workflow runs the Dockerfile's own build stage.
 /// </summary>
 [Collection(FreshClone.Tests)]
-[Trait("Group", "installed")]
+[Trait("Category", "External")]
 public sealed class ContainerTests(FreshClone clone)
 {
     private const string Official = "mcr.microsoft.com/dotnet/aspnet:11.0";

@@ -17,8 +17,7 @@ public sealed class InstalledTests(FreshClone clone)
         Environment.GetEnvironmentVariable("KAFKAQUIZ_TEST_INSTALLED") == "1", "Installs the package and builds a clone, for many minutes: set KAFKAQUIZ_TEST_INSTALLED=1");
 
     [Fact]
-    [Trait("Release", "package")]
-    [Trait("Group", "package")]
+    [Trait("Category", "External")]
     public async Task The_installed_package_does_the_main_job_in_an_empty_folder()
     {
         SkipUnlessAsked();
@@ -46,8 +45,7 @@ public sealed class InstalledTests(FreshClone clone)
     }
 
     [Fact]
-    [Trait("Release", "package")]
-    [Trait("Group", "package")]
+    [Trait("Category", "External")]
     public async Task The_package_is_under_85_MB_with_symbols_and_has_the_version_that_its_program_and_site_name()
     {
         SkipUnlessAsked();
@@ -69,8 +67,7 @@ public sealed class InstalledTests(FreshClone clone)
     }
 
     [Fact]
-    [Trait("Release", "package")]
-    [Trait("Group", "package")]
+    [Trait("Category", "External")]
     public async Task The_installed_package_serves_the_data_of_the_last_release()
     {
         SkipUnlessAsked();
@@ -94,8 +91,7 @@ public sealed class InstalledTests(FreshClone clone)
     }
 
     [Fact]
-    [Trait("Release", "package")]
-    [Trait("Group", "package")]
+    [Trait("Category", "External")]
     public async Task The_installed_command_line_knows_the_course_and_the_settings_of_the_server()
     {
         SkipUnlessAsked();
@@ -112,8 +108,7 @@ public sealed class InstalledTests(FreshClone clone)
     }
 
     [Fact]
-    [Trait("Release", "package")]
-    [Trait("Group", "package")]
+    [Trait("Category", "External")]
     public async Task Dnx_runs_the_package_without_installing_it()
     {
         SkipUnlessAsked();
@@ -126,7 +121,7 @@ public sealed class InstalledTests(FreshClone clone)
     }
 
     [Fact]
-    [Trait("Group", "installed")]
+    [Trait("Category", "External")]
     public async Task A_clone_that_was_built_once_does_the_main_job_read_only_and_without_a_network()
     {
         SkipUnlessAsked();

@@ -26,7 +26,7 @@ public sealed class UpgradeTests(FreshClone clone)
     [InlineData("f4d12d6d5ba1132091c45f06a899ac221a5e4dec", 20)]
     [InlineData("e02e703b674951e2328ef8838bcaf35cbd55a683", 22)]
     [InlineData("aeea0f8ad6ddcc372a5cfc6da241bf5c47a7e691", 27)]
-    [Trait("Group", "installed")]
+    [Trait("Category", "External")]
     public async Task A_server_of_a_release_comes_to_this_version_with_everything_in_it_and_goes_back(string release, int format)
     {
         InstalledTests.SkipUnlessAsked();
@@ -82,8 +82,7 @@ public sealed class UpgradeTests(FreshClone clone)
 
     [Theory]
     [InlineData("e02e703b674951e2328ef8838bcaf35cbd55a683")]
-    [Trait("Category", "PostgreSql")]
-    [Trait("Group", "installed")]
+    [Trait("Category", "External")]
     public async Task On_PostgreSQL_an_open_exam_and_a_suspended_lab_come_to_this_version_and_go_back(string release)
     {
         InstalledTests.SkipUnlessAsked();
@@ -120,7 +119,7 @@ public sealed class UpgradeTests(FreshClone clone)
     }
 
     [Fact]
-    [Trait("Group", "package")]
+    [Trait("Category", "External")]
     public async Task A_stored_database_of_the_first_release_is_copied_and_then_served()
     {
         using var data = new TemporaryFolder();

@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor and a learner from the first page to the grade, at a desk and on a phone.</summary>
-[Trait("Category", "External")]
 public sealed class ClassTests(Chromium chromium, SharedServer shared)
 {
     /// <summary>What a click or a field takes somebody who sees the page for the first time and reads it.</summary>

@@ -6,7 +6,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The live picture of a practice cluster in a real browser.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class ClusterPictureTests(Chromium chromium, SharedServer shared)
 {
     private const string Topic = "--bootstrap-server localhost:9092 --topic orders";

@@ -7,7 +7,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>How much of a class of sixty, with long names and titles, the staff's pages show on a laptop's screen.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class DashboardDensityTests(Chromium chromium, SharedServer shared)
 {
     private const int Learners = 60;

@@ -9,7 +9,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary><c>serve --demo</c>, started from a shell that has the settings of a real site. One test, because a start is costly.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class DemoTests(Chromium chromium)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

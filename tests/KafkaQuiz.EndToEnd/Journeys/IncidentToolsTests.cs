@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class IncidentToolsTests(Chromium chromium, SharedServer shared)
 {
     [Fact]

@@ -6,7 +6,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The page of a lab in a real browser: what is in view, which keys work, what several tabs cost.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class LabPageTests(Chromium chromium, SharedServer shared)
 {
     private static readonly LocatorAssertionsToContainTextOptions Patient = new() { Timeout = Patience.Milliseconds };

@@ -8,12 +8,10 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The main job, once through, in a browser: sign up, take a quiz while the server dies, do a lab, see the progress.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class LearnerJourneyTests(Chromium chromium, SharedServer shared, RealKafka kafka) : IClassFixture<RealKafka>
 {
     [Fact]
-    [Trait("Tier", "Smoke")]
+    [Trait("Category", "Smoke")]
     public async Task A_learner_signs_up_takes_a_quiz_across_a_server_kill_and_sees_the_result()
     {
         var cancel = TestContext.Current.CancellationToken;

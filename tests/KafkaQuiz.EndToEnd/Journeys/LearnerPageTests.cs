@@ -6,7 +6,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What a learner's pages do when circumstances change: no network, a second window, large text, another theme.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class LearnerPageTests(Chromium chromium, SharedServer shared)
 {
     /// <summary>Banners and dialogs appear only after rare events, so a walk through the pages meets few of them.</summary>

@@ -5,8 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>A lesson that is led from the pages alone, over HTTP/1.1.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class LessonJourneyTests(Chromium chromium)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -7,7 +7,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>KafkaQuiz in a frame of an LMS on another site, in a browser that blocks third-party cookies.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class LmsLaunchTests(FullChromium chromium) : IClassFixture<FullChromium>
 {
     private const string KeepsThirdPartyCookie = """

@@ -10,7 +10,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>Every live page behind a proxy that stalls its stream, and behind one that buffers it.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class LostConnectionTests(Chromium chromium, SharedServer shared)
 {
     /// <summary>Longer than js/live.js waits for a heartbeat or for a stream's first bytes.</summary>

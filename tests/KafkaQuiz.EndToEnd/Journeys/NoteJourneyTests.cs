@@ -4,8 +4,6 @@ using static Microsoft.Playwright.Assertions;
 
 namespace KafkaQuiz.EndToEnd.Journeys;
 
-[Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class NoteJourneyTests(Chromium chromium, SharedServer shared)
 {
     private static readonly LocatorAssertionsToContainTextOptions Patient = new() { Timeout = Patience.Milliseconds };

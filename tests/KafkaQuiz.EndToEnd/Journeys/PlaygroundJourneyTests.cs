@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class PlaygroundJourneyTests(Chromium chromium, SharedServer shared)
 {
     private const string TerminalFontSize = "parseFloat(getComputedStyle(document.getElementById('transcript')).fontSize)";

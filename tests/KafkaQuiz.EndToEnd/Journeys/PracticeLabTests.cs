@@ -6,8 +6,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>Labs from the first click to completion on practice clusters, through the terminal of the page.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed partial class PracticeLabTests(Chromium chromium, SharedServer shared)
 {
     private const string Servers = "--bootstrap-server localhost:9092";

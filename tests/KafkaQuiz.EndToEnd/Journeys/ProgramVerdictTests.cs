@@ -6,7 +6,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The Node.js starters and solutions, run from the page. With KAFKAQUIZ_PAGE_LABS=all, those of all labs.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class ProgramVerdictTests(Chromium chromium, FullChromium fullChromium, SharedServer shared) : IClassFixture<FullChromium>
 {
     /// <summary>It depends on its timers, to send heartbeats during slow work.</summary>

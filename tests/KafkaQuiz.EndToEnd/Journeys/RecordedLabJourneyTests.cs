@@ -6,7 +6,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor records and publishes a lab. The journey also checks two pages that no other one opens.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class RecordedLabJourneyTests(Chromium chromium, SharedServer shared)
 {
     private const int DesktopWidth = 1366;

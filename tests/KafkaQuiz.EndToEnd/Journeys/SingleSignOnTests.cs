@@ -7,7 +7,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>Single sign-on against a provider that shares no code with the product: npm's oidc-provider.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class SingleSignOnTests(Chromium chromium)
 {
     private static readonly string Packages = NodePackages.Folder("oidc-provider");

@@ -5,7 +5,6 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What somebody who types <c>./run</c> reads.</summary>
-[Trait("Group", "browsers")]
 public sealed class StartTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

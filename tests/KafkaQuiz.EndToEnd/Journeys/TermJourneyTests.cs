@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What a term has beside quizzes: an exam, a regrade, the completion of the class. The instructor is at a desk, the learner on a phone.</summary>
-[Trait("Category", "External")]
 public sealed class TermJourneyTests(Chromium chromium)
 {
     private const string Message = "문제를 끝까지 읽고 답하세요.";
@@ -18,7 +17,7 @@ public sealed class TermJourneyTests(Chromium chromium)
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    [Trait("Tier", "Smoke")]
+    [Trait("Category", "Smoke")]
     public async Task An_exam_is_assigned_watched_released_and_regraded_and_meets_what_the_class_asks_for()
     {
         // An open exam withholds its hand-picked course questions from everybody, which would block the quizzes of other journeys.
@@ -51,7 +50,6 @@ public sealed class TermJourneyTests(Chromium chromium)
     }
 
     [Fact]
-    [Trait("Group", "browsers")]
     public async Task A_question_that_was_picked_while_another_tab_signed_out_is_ticked_again_after_signing_in()
     {
         await using var ownSite = new SharedServer();

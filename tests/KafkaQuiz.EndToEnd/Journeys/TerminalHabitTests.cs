@@ -4,7 +4,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class TerminalHabitTests(Chromium chromium, SharedServer shared)
 {
     [Fact]

@@ -5,7 +5,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>One learner, one quiz, two browsers.</summary>
-[Trait("Category", "External")]
 public sealed class TwoDevicesTests(Chromium chromium, SharedServer shared)
 {
     private static readonly string Email = SharedServer.NewEmail("learner");

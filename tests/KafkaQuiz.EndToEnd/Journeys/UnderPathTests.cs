@@ -7,7 +7,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>A site whose public URL has a path, with its scripts, styles, fonts and streams.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class UnderPathTests(Chromium chromium)
 {
     [Fact]

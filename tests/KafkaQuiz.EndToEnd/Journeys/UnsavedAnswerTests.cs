@@ -6,7 +6,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The page says that an answer was not saved, and why; and saves it when it can be.</summary>
-[Trait("Category", "External")]
 public sealed class UnsavedAnswerTests(Chromium chromium, SharedServer shared)
 {
     [Fact]

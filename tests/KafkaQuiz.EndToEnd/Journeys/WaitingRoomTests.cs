@@ -6,7 +6,6 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class WaitingRoomTests(Chromium chromium, SharedServer shared)
 {
     private const string Code = "lecture hall";

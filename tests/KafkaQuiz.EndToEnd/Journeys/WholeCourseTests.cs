@@ -12,7 +12,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The course from its first quiz to its completion, in a browser: somebody who knows the answers gets there with what the pages offer.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class WholeCourseTests(Chromium chromium, SharedServer shared)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -7,7 +7,6 @@ namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The workspace of each kind of lab on a laptop of 1366 x 768, and on a phone.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "browsers")]
 public sealed class WorkspaceTests(Chromium chromium, SharedServer shared)
 {
     private const string Servers = "--bootstrap-server localhost:9092";

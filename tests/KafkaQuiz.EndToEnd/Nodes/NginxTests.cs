@@ -6,8 +6,6 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>Two nodes behind nginx, with the configuration that the product brings along.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "postgresql")]
 public sealed class NginxTests
 {
     [Fact]

@@ -8,7 +8,6 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>Two web nodes with one PostgreSQL server, behind one address.</summary>
-[Trait("Group", "postgresql")]
 public sealed partial class NodesTests
 {
     [Fact]

@@ -6,8 +6,6 @@ namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>A primary with a synchronous standby, both named in the address.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class StandbyTests
 {
     [Fact]

@@ -12,8 +12,7 @@ namespace KafkaQuiz.EndToEnd.Remote;
 /// network namespaces. It is the server that gets the new one, because the container engine publishes ports only in its own.
 /// </summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
-[Trait("SecondTry", "Each container adds a network interface, which can make Chromium abort a page's requests.")]
+// Each container adds a network interface, which can make Chromium abort a page's requests.
 public sealed partial class OwnKafkaTests(Chromium chromium)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -10,7 +10,6 @@ namespace KafkaQuiz.EndToEnd.Remote;
 /// with <c>kafkaquiz connect</c> through nginx, which serves the site under a path.
 /// </summary>
 [Trait("Category", "External")]
-[Trait("Group", "starters")]
 public sealed class RemoteClientTests
 {
     private const string Lab = "at-least-once";

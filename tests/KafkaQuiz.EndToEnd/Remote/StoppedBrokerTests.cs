@@ -12,7 +12,6 @@ namespace KafkaQuiz.EndToEnd.Remote;
 
 /// <summary>Clients fare the same locally, at the gateway and in the tunnel when a leader stops, hangs or is cut off.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "starters")]
 public sealed class StoppedBrokerTests
 {
     private const int Failing = 3;

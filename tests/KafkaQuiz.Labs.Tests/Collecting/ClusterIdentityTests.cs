@@ -26,7 +26,6 @@ public sealed partial class ClusterIdentityTests(RealKafka kafka)
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task A_real_Kafka_is_not_taken_for_a_practice_cluster()
     {
         await using var connection = await ConnectAsync(await kafka.OneBrokerAsync());

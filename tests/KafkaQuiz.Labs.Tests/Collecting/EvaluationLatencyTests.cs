@@ -9,7 +9,6 @@ namespace KafkaQuiz.Labs.Tests.Collecting;
 
 /// <summary>How long one evaluation of ten checks takes. Its numbers are worth something only on a machine that does nothing else: see docs/contributing/measurements.md.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class EvaluationLatencyTests(RealKafka kafka)
 {
     [Fact]

@@ -9,7 +9,6 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Labs.Tests.Collecting;
 
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class EvidenceOnRealKafkaTests(RealKafka kafka)
 {
     private static readonly CancellationToken Cancel = TestContext.Current.CancellationToken;

@@ -107,7 +107,6 @@ public sealed class FailingClusterTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task A_real_quorum_without_a_majority_is_seen_to_have_no_leader()
     {
         var home = KafkaHome.Find(out var reason);
@@ -127,7 +126,6 @@ public sealed class FailingClusterTests
     [InlineData("KILL")]
     [InlineData("STOP")]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task A_real_quorum_that_elects_another_leader_is_never_seen_without_one(string signal)
     {
         var home = KafkaHome.Find(out var reason);

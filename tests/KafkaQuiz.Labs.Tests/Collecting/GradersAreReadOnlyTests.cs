@@ -19,7 +19,6 @@ public sealed class GradersAreReadOnlyTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task Grading_every_lab_leaves_a_cluster_as_it_was()
     {
         var home = KafkaHome.Find(out var reason);

@@ -11,7 +11,6 @@ namespace KafkaQuiz.Labs.Tests.Collecting;
 
 /// <summary>Random sets of ACLs have the same effect on real Kafka, on the practice cluster and in the grader's evidence.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class RandomAclTests
 {
     private const int Seed = 112_358;

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Labs.Tests.Collecting;
 
 /// <summary>What <c>__consumer_offsets</c> shows of Kafka's own console consumer.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class ReadingOnRealKafkaTests(RealKafka kafka)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Labs.Tests.Collecting;
 
 /// <summary>Secured listeners of a real broker.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class SecureKafkaTests
 {
     private static readonly CancellationToken Cancel = TestContext.Current.CancellationToken;

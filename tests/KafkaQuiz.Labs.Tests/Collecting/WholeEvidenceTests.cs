@@ -17,7 +17,6 @@ public sealed class WholeEvidenceTests(RealKafka kafka)
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task On_real_brokers_all_that_a_check_may_ask_is_seen() => await SeeAsync(await kafka.ThreeBrokersAsync());
 
     [Fact]

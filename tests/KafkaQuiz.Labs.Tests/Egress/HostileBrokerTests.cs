@@ -261,7 +261,6 @@ public sealed class HostileBrokerTests
 
     [Fact]
     [Trait("Category", "Slow")]
-    [Trait("Group", "real-kafka")]
     public async Task Damaged_answers_are_faults_and_never_exceptions()
     {
         // Some damage is noticed only by a timeout, so the cases wait side by side, each with a broker of its own.

@@ -29,7 +29,6 @@ public sealed partial class ComposeFileTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "containers")]
     public async Task The_broker_of_chapter_6_is_reached_on_KAFKA_PORT_from_the_host_and_inside_its_container()
     {
         await using var project = await ComposeProject.StartAsync("ch06", "KAFKA_PORT");
@@ -40,7 +39,6 @@ public sealed partial class ComposeFileTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "containers")]
     public async Task The_host_reaches_each_node_of_chapter_8_and_the_commands_of_a_page_work_while_one_is_stopped()
     {
         await using var project = await ComposeProject.StartAsync("ch08", "KAFKA_PORT_1", "KAFKA_PORT_2", "KAFKA_PORT_3");

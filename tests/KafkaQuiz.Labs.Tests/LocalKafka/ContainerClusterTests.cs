@@ -5,8 +5,7 @@ namespace KafkaQuiz.Labs.Tests.LocalKafka;
 
 /// <summary>The fixture with one broker. The replays of labs use the one with three.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
-[Trait("SecondTry", "Three real brokers in containers have sessions of 3 s, which a busy machine can miss.")]
+// Three real brokers in containers have sessions of 3 s, which a busy machine can miss.
 public sealed class ContainerClusterTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

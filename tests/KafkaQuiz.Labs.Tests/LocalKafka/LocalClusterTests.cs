@@ -5,7 +5,6 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.Labs.Tests.LocalKafka;
 
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class LocalClusterTests(RealKafka kafka)
 {
     [Fact]

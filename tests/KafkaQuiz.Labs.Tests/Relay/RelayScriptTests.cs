@@ -16,7 +16,6 @@ namespace KafkaQuiz.Labs.Tests.Relay;
 
 /// <summary>The Python program that runs on the learner's computer.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class RelayScriptTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

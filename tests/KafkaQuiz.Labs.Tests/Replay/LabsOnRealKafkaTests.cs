@@ -12,8 +12,7 @@ namespace KafkaQuiz.Labs.Tests.Replay;
 /// KAFKAQUIZ_TEST_LABS names, every attempt is.
 /// </summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
-[Trait("SecondTry", "Real brokers have sessions of 3 s and a console consumer gives up after 6 s. A busy machine misses both.")]
+// Real brokers have sessions of 3 s and a console consumer gives up after 6 s. A busy machine misses both.
 public sealed class LabsOnRealKafkaTests(RealKafka kafka, ContainerReplayHost containers) : IClassFixture<ContainerReplayHost>
 {
     /// <summary>How many alternative solutions, and how many wrong attempts, a sample has.</summary>
@@ -40,7 +39,7 @@ public sealed class LabsOnRealKafkaTests(RealKafka kafka, ContainerReplayHost co
     }
 
     [Fact]
-    [Trait("Tier", "Smoke")]
+    [Trait("Category", "Smoke")]
     public async Task In_containers_a_solution_that_stops_and_starts_the_active_controller_passes()
     {
         var result = await new LabReplay(containers).RunAsync(

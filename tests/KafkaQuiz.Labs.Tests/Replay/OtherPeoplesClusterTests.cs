@@ -17,7 +17,6 @@ public sealed class OtherPeoplesClusterTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task A_cluster_named_in_the_environment_is_not_given_to_tests()
     {
         await using var contributors = await PracticeCluster.StartAsync(new() { Brokers = 1 }, Cancel);

@@ -47,7 +47,6 @@ public sealed class PreparedLabTests(RealKafka kafka)
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "real-kafka")]
     public async Task A_real_Kafka_gets_the_same_records_and_offsets()
     {
         // The shared cluster keeps the names of earlier runs, and the ids of its brokers are not known.

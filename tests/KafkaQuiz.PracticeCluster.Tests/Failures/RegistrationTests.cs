@@ -127,7 +127,6 @@ public sealed class RegistrationTests() : ClusterTest(new() { Brokers = 3 })
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "practice-cluster")]
     public async Task Kafka_cluster_unregisters_a_broker()
     {
         KafkaTool.SkipIfMissing();

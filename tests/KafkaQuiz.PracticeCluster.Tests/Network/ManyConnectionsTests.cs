@@ -5,7 +5,6 @@ namespace KafkaQuiz.Practice.Tests.Network;
 /// <summary>Connections that do nothing.</summary>
 [Collection(nameof(MeasuredTests))]
 [Trait("Category", "Slow")]
-[Trait("Group", "practice-cluster")]
 public sealed class ManyConnectionsTests() : NetworkTest(new() { Brokers = 3 })
 {
     [Fact]

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Practice.Tests.Network;
 /// <summary>Clients that would have the cluster hold their bytes, or its own, for ever.</summary>
 [Collection(nameof(MeasuredTests))]
 [Trait("Category", "Slow")]
-[Trait("Group", "practice-cluster")]
 public sealed class MemoryTests() : NetworkTest(new() { Brokers = 1, MaxRequestSize = 16 * 1024 * 1024 })
 {
     /// <summary>The start of a produce request of 16 MiB, cut at a size.</summary>

@@ -116,7 +116,6 @@ public sealed class NodeRolesTests() : ClusterTest(new()
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "practice-cluster")]
     public async Task Kafkas_tools_work_through_the_controllers()
     {
         KafkaTool.SkipIfMissing();

@@ -4,8 +4,7 @@ using KafkaQuiz.Practice.Tests.Clients;
 namespace KafkaQuiz.Practice.Tests.OtherClients;
 
 /// <summary>kafka-python 2.0.2, Debian's, with the system's Python. What it does is in python/client.py.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
+[Trait("Category", "Slow")]
 public sealed class KafkaPythonTests : OtherClientTest
 {
     private const string Python = "/usr/bin/python3";

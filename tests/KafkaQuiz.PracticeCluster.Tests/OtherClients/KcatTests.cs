@@ -4,8 +4,7 @@ using KafkaQuiz.Practice.Tests.Clients;
 namespace KafkaQuiz.Practice.Tests.OtherClients;
 
 /// <summary>kcat 1.7 (librdkafka 2.0).</summary>
-[Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
+[Trait("Category", "Slow")]
 public sealed class KcatTests : OtherClientTest
 {
     private static readonly string? Kcat = ExternalProgram.Find("kcat");

@@ -3,8 +3,7 @@ using KafkaQuiz.Practice.Tests.OtherClients;
 namespace KafkaQuiz.Practice.Tests.Security;
 
 /// <summary>kafka-python, kcat and KafkaJS log in by each SASL mechanism that they have, write and read; a wrong password is told.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
+[Trait("Category", "Slow")]
 public sealed class OtherSecuredClientTests : IAsyncLifetime
 {
     private static readonly PracticeUser Root = new("admin", "admin-secret") { IsSuperUser = true };

@@ -86,7 +86,6 @@ public sealed class SecuredClientTests : IAsyncLifetime
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "practice-cluster")]
     public async Task Kafkas_tools_log_in_and_manage_acls_and_users()
     {
         KafkaTool.SkipIfMissing();

@@ -4,7 +4,6 @@ namespace KafkaQuiz.Practice.Tests.Tools;
 
 /// <summary>kafka-configs, kafka-features and kafka-client-metrics of Kafka 4.3.1: they print about a practice cluster what they print about a real one.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
 public sealed class ConfigToolsTests : IAsyncLifetime
 {
     private PracticeCluster _cluster = null!;

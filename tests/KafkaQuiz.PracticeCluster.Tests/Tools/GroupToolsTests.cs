@@ -6,7 +6,6 @@ namespace KafkaQuiz.Practice.Tests.Tools;
 
 /// <summary>Kafka 4.3.1's own tools for groups: what they print about a practice cluster is what they print about a real one.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
 public sealed class GroupToolsTests : IAsyncLifetime
 {
     private PracticeCluster _cluster = null!;

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Practice.Tests.Tools;
 
 /// <summary>Kafka 4.3.1's own tools: what they print about a practice cluster is what they print about a real one.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
 public sealed class KafkaToolsTests : IAsyncLifetime
 {
     private PracticeCluster _cluster = null!;

@@ -7,7 +7,6 @@ namespace KafkaQuiz.Practice.Tests.Tools;
 
 /// <summary>kafka-log-dirs, kafka-delete-records and kafka-reassign-partitions of Kafka 4.3.1, on brokers with two log directories.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
 public sealed class LogToolsTests : IAsyncLifetime
 {
     private PracticeCluster _cluster = null!;

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Practice.Tests.Transactions;
 
 /// <summary>Transaction version 2 as Kafka's Java client, the only one that speaks it, goes through it: JavaTransactions.java, a line a step.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
 public sealed class JavaClientTests
 {
     [Fact]

@@ -7,7 +7,6 @@ namespace KafkaQuiz.Practice.Tests.Transactions;
 
 /// <summary>Kafka 4.3.1's own tools on transactions: they print what they print about a real cluster.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "practice-cluster")]
 public sealed class TransactionToolsTests() : TransactionTest(new()
 {
     // So that a producer can leave a transaction that no coordinator knows, as brokers before KIP-890 let it.

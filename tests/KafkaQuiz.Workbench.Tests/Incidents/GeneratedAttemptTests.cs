@@ -7,7 +7,6 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 /// <c>KAFKAQUIZ_TRIAL_SEEDS</c> runs every action for every cause, on that many seeds.
 /// </summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed class GeneratedAttemptTests(ITestOutputHelper output)
 {
     [Fact]

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 
 /// <summary>An instructor's incident, from its draft to the test before it is published.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed class OwnIncidentTests
 {
     private const string Id = "own-0123456789abcdef";

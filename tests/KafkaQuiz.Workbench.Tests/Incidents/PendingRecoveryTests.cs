@@ -12,7 +12,6 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 
 /// <summary>The learner's time is up right after their last command.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed class PendingRecoveryTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

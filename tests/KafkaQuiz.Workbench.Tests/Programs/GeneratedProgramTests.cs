@@ -11,7 +11,6 @@ namespace KafkaQuiz.Workbench.Tests.Programs;
 /// <summary>Runs a sample of <see cref="GeneratedProgram"/>s. <c>docs/contributing/measurements.md</c> says how to run more.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-[Trait("Group", "starters")]
 public sealed class GeneratedProgramTests(ITestOutputHelper output)
 {
     [Fact]

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Workbench.Tests.Programs;
 
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-[Trait("Group", "starters")]
 public sealed class KafkaJsCommitTests : IDisposable
 {
     private const string Yaml = """

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Workbench.Tests.Programs;
 /// <summary>The attempts in the programming labs' files, played by librdkafka in real time.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-[Trait("Group", "starters")]
 public sealed class ProgramAttemptTests
 {
     /// <summary>Attempts mostly wait, so all of a lab run at once, and so do four labs.</summary>

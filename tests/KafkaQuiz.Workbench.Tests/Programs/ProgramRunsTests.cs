@@ -11,7 +11,6 @@ namespace KafkaQuiz.Workbench.Tests.Programs;
 /// <summary>The life of runs on a workbench.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-[Trait("Group", "starters")]
 public sealed class ProgramRunsTests
 {
     private static readonly Lab lab = ProgramLabs.Get("at-least-once").For(1);

@@ -43,7 +43,6 @@ public sealed class ProgramScoreTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Programs_score_about_what_they_were_given_beforehand()
     {
         int seeds = ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 0);

@@ -47,7 +47,6 @@ public sealed class ProgramTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Rounds_expose_a_skipped_commit_an_unawaited_dead_letter_and_a_commit_after_the_handover()
     {
         var skipping = PlayAsync("deduplicate", "duplicates-not-committed", ProgramRound.PreviousCrash, ProgramRound.Resend);
@@ -68,7 +67,6 @@ public sealed class ProgramTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Threads_that_share_the_orders_of_a_customer_do_not_keep_their_order_by_luck()
     {
         var played = await PlayAsync("keep-order", "shared-thread-pool", ProgramRound.Plain, ProgramRound.Burst);
@@ -78,7 +76,6 @@ public sealed class ProgramTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task No_program_written_from_the_page_alone_is_misjudged()
     {
         int seeds = ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 0);

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Workbench.Tests.Programs;
 /// <remarks>A starter gives up after 8 s, which a JVM's first TLS handshake can take beside this project's replays.</remarks>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-[Trait("Group", "starters")]
 public sealed class StarterNetworkTests : IDisposable
 {
     private const string Site = "https://quiz.kafka.test";

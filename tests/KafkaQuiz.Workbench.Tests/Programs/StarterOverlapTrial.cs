@@ -20,7 +20,6 @@ public sealed class StarterOverlapTrial(ITestOutputHelper output) : IDisposable
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task No_lab_is_passed_by_the_starter_of_another()
     {
         int seeds = ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 0);
@@ -50,7 +49,6 @@ public sealed class StarterOverlapTrial(ITestOutputHelper output) : IDisposable
     /// <summary>The project's slower orders split a poll into two requests. The second is in flight when the first is refused.</summary>
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_transaction_of_librdkafka_survives_a_refused_write_with_another_behind_it()
     {
         string? missing = StarterBuilds.FindMissing(Language);

@@ -6,8 +6,7 @@ namespace KafkaQuiz.Workbench.Tests.Programs;
 /// <summary>Runs every starter project and every reference solution as a process, with its language's own client.</summary>
 [Trait("Category", "External")]
 [Collection(typeof(RealTimePrograms))]
-[Trait("Group", "starters")]
-[Trait("SecondTry", "A lab gives a program 8 s to make progress, which the Java starter's JVM can miss on a busy machine.")]
+// A lab gives a program 8 s to make progress, which the Java starter's JVM can miss on a busy machine.
 public sealed class StarterTests(ITestOutputHelper report) : IDisposable
 {
     private const int ParallelPrograms = 12;

@@ -71,7 +71,6 @@ public static class LabsThroughRelayTests
         verdict.Fault?.Message.En ?? string.Join("; ", verdict.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"));
 
     [Trait("Category", "External")]
-    [Trait("Group", "containers")]
     public sealed class FirstHalf
     {
         [Theory]
@@ -80,7 +79,6 @@ public static class LabsThroughRelayTests
     }
 
     [Trait("Category", "External")]
-    [Trait("Group", "containers")]
     public sealed class SecondHalf
     {
         [Theory]

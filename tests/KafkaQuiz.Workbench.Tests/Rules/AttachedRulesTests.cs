@@ -13,7 +13,6 @@ namespace KafkaQuiz.Workbench.Tests.Rules;
 
 /// <summary>Company rules on the labs of the course.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed partial class AttachedRulesTests
 {
     private static readonly CompanyRules rules = new()

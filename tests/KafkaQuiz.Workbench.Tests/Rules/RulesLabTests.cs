@@ -7,7 +7,6 @@ namespace KafkaQuiz.Workbench.Tests.Rules;
 
 /// <summary>The lab that company rules generate, tested as on publishing.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "labs")]
 public sealed class RulesLabTests
 {
     private static readonly CompanyRules all = new()

@@ -19,7 +19,6 @@ namespace KafkaQuiz.Workbench.Tests.Security;
 /// Kafka's own tools. Before and after the solution, every user tries every topic, and both sides must print and refuse the same.
 /// </summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed partial class SecurityLabsOnRealKafkaTests(ITestOutputHelper output)
 {
     private const string Admin = "--command-config admin.properties";

@@ -24,7 +24,6 @@ public static class ShippedStepMarkTests
         [.. ShippedCourse.Loaded.Content!.Full.LabsOfKind(kind).Where(lab => lab.RunsWith is null).Select(lab => lab.Id)];
 
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public sealed class StandardLabs
     {
         [Theory]
@@ -47,7 +46,6 @@ public static class ShippedStepMarkTests
     }
 
     [Trait("Category", "Slow")]
-    [Trait("Group", "labs")]
     public sealed class Incidents
     {
         [Theory]

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>What brokers say they serve.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class ApiVersionsScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly ApiVersionsRequest Request = new() { ClientSoftwareName = "differential", ClientSoftwareVersion = "1.0" };

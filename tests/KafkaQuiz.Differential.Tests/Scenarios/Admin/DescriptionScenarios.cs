@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>DescribeTopicPartitions page by page (KIP-966), DescribeCluster, DescribeQuorum, brokers' features.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class DescriptionScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

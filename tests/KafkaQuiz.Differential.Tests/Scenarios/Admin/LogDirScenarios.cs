@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>DescribeLogDirs and AlterReplicaLogDirs.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class LogDirScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

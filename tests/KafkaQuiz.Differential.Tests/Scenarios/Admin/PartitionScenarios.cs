@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>CreatePartitions.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class PartitionScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

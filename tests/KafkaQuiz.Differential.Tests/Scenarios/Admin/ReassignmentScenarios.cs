@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>AlterPartitionReassignments, ListPartitionReassignments, ElectLeaders.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class ReassignmentScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Admin;
 
 /// <summary>CreateTopics: what is refused, what is taken, and what the answer says of it.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class TopicCreationScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Configs;
 
 /// <summary>DescribeConfigs, IncrementalAlterConfigs, AlterConfigs, ListConfigResources. What is changed for the cluster is taken back.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class ConfigScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private const sbyte Topic = 2, Broker = 4, Logger = 8, ClientMetrics = 16, Group = 32;

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Configs;
 
 /// <summary>Quotas, SCRAM credentials and ACLs, as administrators keep them.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class QuotaScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Failures;
 
 /// <summary>Brokers that die, stop and hang; what the others say meanwhile and after the return.</summary>
 [Collection(nameof(BrokenBrokers))]
-[Trait("Group", "practice-cluster")]
 public sealed class BrokerLossScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

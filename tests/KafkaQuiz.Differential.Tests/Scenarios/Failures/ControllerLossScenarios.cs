@@ -7,7 +7,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Failures;
 
 /// <summary>Active controllers that die.</summary>
 [Collection(nameof(BrokenByChance))]
-[Trait("Group", "practice-cluster")]
 public sealed class ControllerLossScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Failures;
 
 /// <summary>Coordinators that die.</summary>
 [Collection(nameof(BrokenBrokers))]
-[Trait("Group", "practice-cluster")]
 public sealed class CoordinatorLossScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

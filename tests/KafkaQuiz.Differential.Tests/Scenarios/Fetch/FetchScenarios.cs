@@ -6,7 +6,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Fetch;
 
 /// <summary>Fetch by consumers.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class FetchScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly int[][] Everywhere = [[1, 2, 3]];

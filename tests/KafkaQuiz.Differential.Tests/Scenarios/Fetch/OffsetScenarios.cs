@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Fetch;
 
 /// <summary>ListOffsets, OffsetForLeaderEpoch and DeleteRecords.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class OffsetScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly int[][] Everywhere = [[1, 2, 3]];

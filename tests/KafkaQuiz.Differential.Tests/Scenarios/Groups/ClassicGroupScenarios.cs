@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Groups;
 
 /// <summary>The classic protocol: JoinGroup, SyncGroup, Heartbeat, LeaveGroup.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class ClassicGroupScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     [Scenario]

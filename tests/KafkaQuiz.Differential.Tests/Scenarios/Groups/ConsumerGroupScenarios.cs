@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Groups;
 
 /// <summary>The consumer protocol (KIP-848): ConsumerGroupHeartbeat and ConsumerGroupDescribe.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class ConsumerGroupScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private const string One = "member-number-one-00001", Two = "member-number-two-00002";

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Produce;
 
 /// <summary>Idempotent producers: sequences and epochs (ProducerStateManager, ProducerAppendInfo).</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class IdempotenceScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly int[][] Everywhere = [[1, 2, 3]];

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Produce;
 
 /// <summary>Produce without an idempotent producer.</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class ProduceScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly int[][] Everywhere = [[1, 2, 3]];

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Differential.Tests.Scenarios.Transactions;
 
 /// <summary>Transactions of versions 1 and 2 (KIP-98, KIP-890).</summary>
 [Collection(nameof(WholeClusters))]
-[Trait("Group", "practice-cluster")]
 public sealed class TransactionScenarios(ClusterPair clusters) : DifferentialTest(clusters)
 {
     private static readonly int[][] Everywhere = [[1, 2, 3], [2, 3, 1]];

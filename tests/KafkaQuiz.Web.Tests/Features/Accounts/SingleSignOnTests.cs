@@ -36,7 +36,7 @@ public sealed class SingleSignOnSite : IDisposable
     }
 }
 
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class SingleSignOnTests(SingleSignOnSite fixture) : IClassFixture<SingleSignOnSite>
 {
     private const string Create = "/sign-in/sso/create";

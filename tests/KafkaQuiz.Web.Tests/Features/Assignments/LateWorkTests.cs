@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Assignments;
 
 /// <summary>When work is late, and which attempts count. Late work keeps half for an hour. Times are seconds after the due time.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LateWorkTests : IAsyncLifetime
 {
     private static readonly object[] Half = [new { hours = 24, percent = 50 }];

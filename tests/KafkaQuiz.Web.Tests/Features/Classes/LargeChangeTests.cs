@@ -11,7 +11,6 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Changes to many grades, marks or questions during an exam on SQLite.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "classes")]
 public sealed class LargeChangeTests(MarkingPeople people) : LongWriteGuardTests(people), IClassFixture<MarkingPeople>
 {
     [Fact]

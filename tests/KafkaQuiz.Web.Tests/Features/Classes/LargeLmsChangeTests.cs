@@ -14,7 +14,6 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Large LMS courses during an exam on SQLite.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "classes")]
 public sealed class LargeLmsChangeTests(LmsPeople people) : LongWriteGuardTests(people), IClassFixture<LmsPeople>
 {
     [Theory]

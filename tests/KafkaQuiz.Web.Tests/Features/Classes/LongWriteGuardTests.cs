@@ -88,7 +88,6 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
 }
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class LongWriteGuardOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : LongWriteGuardTests(people), IClassFixture<ClassPeopleOnPostgreSql>
 {

@@ -17,7 +17,6 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A whole term with all that happens in one, against a computation that shares no code with the product.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "classes")]
 public sealed class TermTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -15,7 +15,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Completions that the grades no longer support.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LostGroundsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

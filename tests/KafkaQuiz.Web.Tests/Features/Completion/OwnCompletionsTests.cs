@@ -20,7 +20,6 @@ public sealed class OwnCompletionsOnSqliteTests : OwnCompletionsTests
 }
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class OwnCompletionsOnPostgreSqlTests : OwnCompletionsTests
 {
     protected override async Task<TestSite> SiteAsync() =>

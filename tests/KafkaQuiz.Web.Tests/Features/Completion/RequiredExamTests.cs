@@ -8,7 +8,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Which exams a learner must take to complete a class.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class RequiredExamTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

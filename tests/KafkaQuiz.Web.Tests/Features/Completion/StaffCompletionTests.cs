@@ -18,7 +18,6 @@ namespace KafkaQuiz.Web.Tests.Features.Completion;
 public sealed class StaffCompletionOnSqliteTests(ClassPeople people) : StaffCompletionTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class StaffCompletionOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : StaffCompletionTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

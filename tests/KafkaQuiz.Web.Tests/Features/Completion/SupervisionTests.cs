@@ -8,7 +8,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class SupervisionTests
 {
     private static readonly object Exam = new { what = "quiz:4", minutes = 30, closedBook = true };

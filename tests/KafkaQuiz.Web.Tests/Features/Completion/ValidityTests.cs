@@ -18,7 +18,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion;
 
 /// <summary>Completions that expire, and their renewal.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ValidityTests
 {
     private const string Incident = "night-outage";

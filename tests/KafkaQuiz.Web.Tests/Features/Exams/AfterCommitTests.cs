@@ -15,7 +15,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>A form that is taken once commits after its use case has returned. Effects outside the database wait for that.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class AfterCommitTests
 {
     private readonly CommitHook _hook = new();

@@ -16,7 +16,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ClosedBookTests
 {
     private const string Lab = "first-event";

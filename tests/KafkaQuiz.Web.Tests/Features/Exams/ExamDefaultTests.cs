@@ -16,7 +16,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>An exam is safe with the fewest possible fields, however it came to be. Homework is as quick as ever.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ExamDefaultTests
 {
     private const string Chapter = "4";

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>An exam's access code, order, points, audience and log of devices.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ExamOptionTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -12,7 +12,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>What the learners of another class or term already know about an exam.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ExamReuseTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -55,7 +55,8 @@ internal sealed class ExamRoom : IAsyncDisposable
     public ExamRoom InClass(Guid classId, TestBrowser instructor) => InClass(Site, classId, instructor);
 
     /// <summary>A class that exists on a site. Do not dispose of it.</summary>
-    public static ExamRoom InClass(TestSite site, Guid classId, TestBrowser instructor) => new(site) { Instructor = instructor, ClassId = classId };
+    public static ExamRoom InClass(TestSite site, Guid classId, TestBrowser instructor) =>
+        new(site) { Instructor = instructor, ClassId = classId };
 
     /// <summary>Calls the API and expects success.</summary>
     public static async Task<JsonElement> CallAsync(TestBrowser browser, HttpMethod method, string address, object? body = null)

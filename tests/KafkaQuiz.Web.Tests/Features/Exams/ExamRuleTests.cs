@@ -21,7 +21,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 public sealed class QuizExamRuleTests() : ExamRuleTests(ExamKind.Quiz);
 
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class PracticalExamRuleTests() : ExamRuleTests(ExamKind.Practical);
 
 /// <summary>The rules that hold for every exam. Each runs once for a quiz and once for a practical exam.</summary>

@@ -10,7 +10,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>Who sees the keys of an exam's questions.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ExamSecrecyTests
 {
     [Fact]

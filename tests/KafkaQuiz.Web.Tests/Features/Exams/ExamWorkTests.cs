@@ -9,7 +9,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>The work done in an exam is neither lost nor shown early when the exam, its content or its learner's entry changes.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ExamWorkTests
 {
     [Fact]
@@ -118,7 +118,8 @@ public sealed class ExamWorkTests
 
         Assert.Null(await ResultAsync(kept, homework));
         Assert.DoesNotContain(
-            (await ExportLabsAsync(kept)).GetProperty("evaluations").EnumerateArray(), grading => grading.GetProperty("complete").GetBoolean());
+            (await ExportLabsAsync(kept)).GetProperty("evaluations").EnumerateArray(),
+                grading => grading.GetProperty("complete").GetBoolean());
     }
 
     [Fact]

@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>Outages of a server that keeps running. A learner has ten minutes for a quiz and for a practical exam.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class OutageTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

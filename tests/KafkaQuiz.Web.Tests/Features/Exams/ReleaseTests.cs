@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 /// <summary>When results are released, and what closing and releasing leave of an assignment's settings.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ReleaseTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -10,7 +10,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Exams;
 
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class SittingTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static readonly string[] SectionB = ["B"];

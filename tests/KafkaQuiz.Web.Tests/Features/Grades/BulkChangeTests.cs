@@ -6,7 +6,7 @@ namespace KafkaQuiz.Web.Tests.Features.Grades;
 
 /// <summary>A change looks its members up in groups of 50, or reads the whole class if it has more than 100. Both have the same effect.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class BulkChangeTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     public static TheoryData<int> Sizes => [1, 21, 51, 100, 101];

@@ -14,7 +14,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Grades;
 
 /// <summary>Somebody outside a class has answered a question that its exam then picks.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class DeferredGradeTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

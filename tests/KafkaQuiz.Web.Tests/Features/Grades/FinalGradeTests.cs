@@ -15,7 +15,6 @@ namespace KafkaQuiz.Web.Tests.Features.Grades;
 public sealed class FinalGradeOnSqliteTests(ClassPeople people) : FinalGradeTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class FinalGradeOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : FinalGradeTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Grades;
 
 /// <summary>Points, the two totals, categories, extra credit, late work and the overview of an assignment.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class TotalsTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -200,7 +200,6 @@ public sealed class GradingWithoutPageTests
     }
 
     [Fact]
-    [Trait("Category", "Slow")]
     public async Task An_exam_of_a_hundred_learners_without_pages_is_graded_correctly_across_a_restart()
     {
         const int Learners = 100;

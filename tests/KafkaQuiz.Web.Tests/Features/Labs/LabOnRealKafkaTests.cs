@@ -13,7 +13,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>A learner does labs on a real cluster, with forms only and with live ticks.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "real-kafka")]
 public sealed class LabOnRealKafkaTests(TestSite site, RealKafka kafka) : IClassFixture<TestSite>, IClassFixture<RealKafka>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

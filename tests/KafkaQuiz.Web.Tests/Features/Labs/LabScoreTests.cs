@@ -9,7 +9,7 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>The lab's page, the API and the gradebook agree on a score, and none of them reveals it early.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LabScoreTests
 {
     private const string FivePartitions = "--create --topic {topic} --partitions 5 --replication-factor 3";

@@ -15,7 +15,7 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>The staff and regrades get a session's latest work, although it earned nothing and nobody pressed "Grade now".</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LatestEvidenceTests(TestSite site) : IClassFixture<TestSite>
 {
     private const string Topics = "kafka-topics.sh --bootstrap-server localhost:9092";

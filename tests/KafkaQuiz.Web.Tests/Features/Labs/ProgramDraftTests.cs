@@ -102,7 +102,6 @@ public sealed class ProgramDraftTests(TestSite site) : IClassFixture<TestSite>
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task In_an_exam_the_staff_read_each_runs_source_as_text_until_the_account_is_deleted()
     {
         const string Source = "<script>alert('시험')</script>";

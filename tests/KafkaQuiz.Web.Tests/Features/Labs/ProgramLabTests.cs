@@ -14,7 +14,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>A programming lab through its page and the API.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "starters")]
 public sealed class ProgramLabTests
 {
     private const string Lab = "at-least-once";

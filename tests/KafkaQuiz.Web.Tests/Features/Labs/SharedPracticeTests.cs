@@ -11,7 +11,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>A practice cluster belongs to its learner, whichever of several web nodes answers.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class SharedPracticeTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Quizzes;
 
 /// <summary>Attempts through <c>/api/v1</c>, as the page's script and other programs use it.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class AttemptApiTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

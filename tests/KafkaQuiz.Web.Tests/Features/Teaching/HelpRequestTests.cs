@@ -144,7 +144,6 @@ public sealed class HelpRequestTests(ClassPeople people) : IClassFixture<ClassPe
 
     [Fact]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "classes")]
     public async Task A_request_and_the_workspace_reach_the_node_that_runs_the_cluster()
     {
         await using var nodes = await TwoNodes.StartAsync();

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Web.Platform.Api.Document;
 using KafkaQuiz.Web.Tests.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.OpenApi;
 
 namespace KafkaQuiz.Web.Tests.Platform.Api;

@@ -52,7 +52,8 @@ internal sealed partial class ContractMonitor : IStartupFilter
     private static Task<ApiContract> GetContractAsync(IServiceProvider services)
     {
         lock (Gate)
-            return sharedContract ??= Task.FromResult(new ApiContract(Encoding.UTF8.GetString(services.GetRequiredService<ApiDocument>().Json)));
+            return sharedContract ??=
+                Task.FromResult(new ApiContract(Encoding.UTF8.GetString(services.GetRequiredService<ApiDocument>().Json)));
     }
 
     private static bool IsJson(string? contentType) => contentType?.Contains("json", StringComparison.Ordinal) == true;

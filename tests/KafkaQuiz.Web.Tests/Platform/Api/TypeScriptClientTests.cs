@@ -11,8 +11,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Platform.Api;
 
 /// <summary>Generates a client with openapi-typescript, compiles <c>TypeScriptClient/term.ts</c> against it in strict mode and runs it.</summary>
-[Trait("Category", "External")]
-[Trait("Group", "tools")]
+[Trait("Category", "Slow")]
 public sealed class TypeScriptClientTests : IDisposable
 {
     private static readonly string Packages = Path.Combine(

@@ -22,7 +22,6 @@ namespace KafkaQuiz.Web.Tests.Platform.Events;
 
 /// <summary>What other systems are told of learners.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "classes")]
 public sealed class EventTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -14,7 +14,6 @@ public sealed class PageLabelTests(ClassPeople people) : IClassFixture<ClassPeop
 
     [Fact]
     [Trait("Category", "Slow")]
-    [Trait("Group", "browsers")]
     public async Task Every_field_of_a_linked_page_has_a_label()
     {
         var crawl = new PageCrawl(people, FindViolations);

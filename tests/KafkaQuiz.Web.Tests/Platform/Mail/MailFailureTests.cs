@@ -4,7 +4,7 @@ using static MailKit.Net.Smtp.SmtpErrorCode;
 
 namespace KafkaQuiz.Web.Tests.Platform.Mail;
 
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class MailFailureTests
 {
     [Theory]

@@ -12,7 +12,6 @@ namespace KafkaQuiz.Web.Tests.Platform.Mail;
 
 /// <summary>The limits of a mail provider are those of the whole account, however many nodes send for it.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class MailOnSeveralNodesTests
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Logging;
 namespace KafkaQuiz.Web.Tests.Platform.Mail;
 
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class MailQueueTests
 {
     private const string Link = "https://quiz.example/password/reset?code=secret";

@@ -163,7 +163,8 @@ public sealed class DailyBackupTests : IDisposable
         engine.ReleaseFiles();
         foreach (string file in Directory.GetFiles(data, "kafkaquiz.db*")) File.Delete(file);
         if (fate == "emptied") await File.WriteAllBytesAsync(engine.Place, [], Token);
-        var settings = SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection([new("KAFKAQUIZ_DATA", data)]).Build()).Settings!;
+        var settings =
+            SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection([new("KAFKAQUIZ_DATA", data)]).Build()).Settings!;
         var builder = Microsoft.AspNetCore.Builder.WebApplication.CreateSlimBuilder();
         builder.Services.AddSingleton(settings).AddSingleton(engine);
         await using var app = builder.Build();
@@ -207,7 +208,8 @@ public sealed class DailyBackupTests : IDisposable
         foreach (var lab in (PracticeSession[])[large, ofAccount])
         {
             await benches.HandOverAsync(benches.FindAwake(lab.Session)!);
-            string file = Directory.GetFiles(Path.Combine(site.Data, "practice"), $"{lab.Session}.terminal", SearchOption.AllDirectories)[0];
+            string file =
+                Directory.GetFiles(Path.Combine(site.Data, "practice"), $"{lab.Session}.terminal", SearchOption.AllDirectories)[0];
             await File.WriteAllBytesAsync(file, new byte[8 << 20], Token);
         }
 
@@ -232,7 +234,6 @@ public sealed class DailyBackupTests : IDisposable
     [InlineData(false)]
     [InlineData(true)]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "postgresql")]
     public async Task An_unfinished_lab_continues_with_its_undo_point_from_a_backup_on_another_machine_and_engine(bool isServerRunning)
     {
         string email, backup;
@@ -275,7 +276,6 @@ public sealed class DailyBackupTests : IDisposable
     [InlineData(false)]
     [InlineData(true)]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "postgresql")]
     public async Task A_restore_replaces_a_damaged_cluster_and_leaves_an_intact_one(bool isOnPostgreSql)
     {
         await using var site = CreateSite(isOnPostgreSql ? await MigratedDatabases.CreateAsync() : "");

@@ -14,7 +14,6 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>What an attempt costs on PostgreSQL, counted on the wire.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class DatabaseTrafficTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

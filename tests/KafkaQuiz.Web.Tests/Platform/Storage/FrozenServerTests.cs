@@ -13,7 +13,6 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 /// A database server that keeps its connections open and answers nothing. Left to the driver, none of this would ever return.
 /// </summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class FrozenServerTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -12,7 +12,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>What two requests find out at the same moment is written once, and nobody reads of it in the log.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "always")]
+[Trait("Category", "BothDatabases")]
 public sealed class RaceTests : IAsyncDisposable
 {
     private readonly LogMemory _log = new();

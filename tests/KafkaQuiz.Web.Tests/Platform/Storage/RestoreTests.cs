@@ -11,7 +11,6 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>A backup that another server made is restored into one that runs.</summary>
 [Trait("Category", "Slow")]
-[Trait("Group", "postgresql")]
 public sealed class RestoreTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -18,7 +18,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Accounts.Privacy;
 
 /// <summary>What is left of people whose data was erased: results and figures, and nothing that tells whose they were.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ErasureTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -21,7 +21,6 @@ public sealed class ExamRehearsalTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "classes")]
     public Task A_rehearsal_leaves_no_trace_in_PostgreSQL() => RehearseAsync("4", onPostgreSql: true);
 
     [Fact]

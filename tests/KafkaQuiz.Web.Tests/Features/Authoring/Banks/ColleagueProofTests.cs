@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 
 /// <summary>Nothing is shared with an instructor who has only typed the address.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ColleagueProofTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -16,7 +16,6 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 public sealed class QuestionAvailabilityOnSqliteTests(ClassPeople people) : QuestionAvailabilityTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class QuestionAvailabilityOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : QuestionAvailabilityTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

@@ -11,7 +11,6 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 public sealed class ReleaseLevelOnSqliteTests(ClassPeople people) : ReleaseLevelTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class ReleaseLevelOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : ReleaseLevelTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

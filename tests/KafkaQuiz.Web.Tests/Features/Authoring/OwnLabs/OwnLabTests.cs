@@ -22,7 +22,6 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.OwnLabs;
 public sealed class OwnLabsOnSqliteTests(ClassPeople people) : OwnLabTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class OwnLabsOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : OwnLabTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 public abstract partial class OwnLabTests(ClassPeople people)

@@ -18,7 +18,6 @@ public sealed partial class OwnProgramLabTests
 {
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_model_that_only_prints_is_recorded_in_one_run_and_its_lab_can_require_three_cooperative_consumers()
     {
         static void Cooperate(ConsumerConfig config) => config.PartitionAssignmentStrategy = PartitionAssignmentStrategy.CooperativeSticky;
@@ -41,7 +40,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Auto_commit_does_not_pass_for_a_model_that_writes_nothing_and_commits_manually()
     {
         string lab = await StartRecordingAsync();
@@ -59,7 +57,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_producer_of_random_records_needs_their_keys_their_types_and_the_required_codec()
     {
         static Message<string?, string> Create(string? key, int? amount) =>
@@ -79,7 +76,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Another_group_a_start_at_latest_and_a_rerun_are_each_named_while_the_program_runs()
     {
         string lab = await CreateProvenAsync(Tickets);
@@ -97,7 +93,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_program_with_every_result_that_is_ever_shown_fails_and_learns_no_other()
     {
         string lab = await CreateProvenAsync(

@@ -10,7 +10,6 @@ public sealed partial class OwnProgramLabTests
 {
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_producer_may_send_more_records_unless_their_exact_number_is_required()
     {
         string lab = await StartRecordingAsync(("kind", "producer"));
@@ -31,7 +30,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_producer_of_fixed_values_is_told_that_any_other_record_is_wrong()
     {
         string lab = await StartRecordingAsync(("kind", "producer"));
@@ -48,7 +46,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_start_at_earliest_fails_where_latest_is_required()
     {
         string lab = await RecordReaderAsync(("anyStart", "on"));
@@ -66,7 +63,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_consumer_that_exits_when_idle_fails_where_it_is_required_to_keep_reading()
     {
         string lab = await RecordReaderAsync(("client", "idle"));

@@ -11,7 +11,6 @@ public sealed partial class OwnProgramLabTests
 {
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_latest_consumer_passes_although_its_learner_has_produced_to_the_input()
     {
         static void StartAtEnd(ConsumerConfig config) =>
@@ -36,7 +35,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Starters_share_a_run_that_waits_for_consumers_and_each_gets_its_verdict()
     {
         string lab = await StartRecordingAsync(("outputs", ""), ("commits", ""));
@@ -62,7 +60,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Each_consumer_that_joins_restarts_the_wait_for_the_next()
     {
         string lab = await StartRecordingAsync(("outputs", ""), ("commits", ""));

@@ -14,7 +14,6 @@ public sealed partial class OwnProgramLabTests
 {
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_model_that_commits_every_ten_records_passes_while_auto_commit_and_single_commits_fail()
     {
         static void CommitManually(ConsumerConfig config) => config.EnableAutoCommit = false;
@@ -37,7 +36,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Commits_once_a_second_can_be_required_in_place_of_default_auto_commit()
     {
         // To a broker, this is a loop that polls, commits and sleeps for a second.
@@ -55,7 +53,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_model_that_starts_at_latest_is_recorded_and_its_lab_accepts_either_start()
     {
         static void StartAtEnd(ConsumerConfig config) => config.AutoOffsetReset = AutoOffsetReset.Latest;
@@ -87,7 +84,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task An_integer_key_does_not_pass_for_the_string_key_of_the_model()
     {
         string lab = await StartRecordingAsync(("kind", "producer"));

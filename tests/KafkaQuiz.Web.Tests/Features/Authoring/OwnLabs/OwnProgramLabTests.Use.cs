@@ -89,7 +89,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task An_examinee_gets_one_expected_result_and_neither_the_others_nor_the_model()
     {
         string lab = await CreateProvenAsync(Tickets);
@@ -113,7 +112,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Restarting_after_a_failed_run_does_not_put_the_expected_results_into_the_export()
     {
         string lab = await CreateProvenAsync(Tickets);
@@ -129,7 +127,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_regrade_accepts_a_run_that_differs_only_in_a_part_that_was_set_free_since()
     {
         string lab = await CreateProvenAsync(Tickets);
@@ -149,7 +146,6 @@ public sealed partial class OwnProgramLabTests
 
     [Theory]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     [InlineData(false, 2)]
     [InlineData(true, 1)]
     public async Task Failures_strike_the_dead_letters_of_an_exercise_without_an_output(bool commitsFirst, int points)
@@ -168,7 +164,6 @@ public sealed partial class OwnProgramLabTests
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task A_refused_write_is_followed_by_another_result_of_its_key_in_its_poll_and_in_the_next()
     {
         string lab = await CreateProvenAsync(Tickets.Replace("{ value: \"1\"", "{ key: alone, value: \"1\"", StringComparison.Ordinal)

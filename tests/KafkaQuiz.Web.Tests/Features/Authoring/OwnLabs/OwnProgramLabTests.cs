@@ -25,7 +25,6 @@ public sealed partial class OwnProgramLabTests(ClassPeople people) : IClassFixtu
 
     [Fact]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task An_exercise_is_recorded_across_suspensions_and_is_published_only_once_its_model_has_passed()
     {
         string lab = (await CreateAsync("new-exercise")).GetProperty("id").GetString()!;

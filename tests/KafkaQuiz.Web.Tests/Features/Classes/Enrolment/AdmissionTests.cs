@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 
 /// <summary>What somebody gets who has only the join code.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class AdmissionTests(ClassPeople people) : IClassFixture<ClassPeople>, IAsyncLifetime
 {
     private RosteredClass _class = null!;

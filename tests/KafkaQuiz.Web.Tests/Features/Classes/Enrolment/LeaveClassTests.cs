@@ -6,7 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 
 /// <summary>What nobody gains by leaving a class.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LeaveClassTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -8,7 +8,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 
 /// <summary>What anybody can type links no account to a roster entry, and those who have proof get in without waiting.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class ProofTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Hana = "202612345";

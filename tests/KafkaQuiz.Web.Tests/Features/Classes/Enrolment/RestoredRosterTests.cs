@@ -8,7 +8,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 
 /// <summary>A restore gives no roster entry back to an account that lost it, and revives no access code.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class RestoredRosterTests : IAsyncLifetime
 {
     private const string Number = "20270001";

@@ -9,7 +9,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 
 /// <summary>An instructor takes the members of a class from a file.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class RosterTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 
 /// <summary>The class page, the overview, means, analysis, regrades and final grades agree on who counts.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class WhoCountsTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -26,7 +26,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 /// <summary>Grades where two features meet, each with its right value written out.</summary>
 [Collection(nameof(TermSite))]
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class CombinedFeatureTests(TermSite host) : IAsyncLifetime
 {
     private const string Text = "서술형 답안";

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 
 /// <summary>What the staff's overview of a class costs on PostgreSQL, counted on the wire.</summary>
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class OverviewQueryTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

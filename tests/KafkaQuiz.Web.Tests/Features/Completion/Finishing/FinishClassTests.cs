@@ -11,7 +11,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Completion.Finishing;
 
 /// <summary>From the last submission to the download, in classes without a roster.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class FinishClassTests
 {
     [Fact]

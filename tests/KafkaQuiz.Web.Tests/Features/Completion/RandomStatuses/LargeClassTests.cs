@@ -15,7 +15,7 @@ using static KafkaQuiz.Web.Tests.Features.Exams.ExamRoom;
 namespace KafkaQuiz.Web.Tests.Features.Completion.RandomStatuses;
 
 /// <summary>A large class is read in a compact form, and a few of its learners without the others. Neither changes a figure.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LargeClassTests
 {
     /// <summary>More than a page of the completion report, and than one statement reads by their ids.</summary>

@@ -18,7 +18,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion.Skills;
 
 /// <summary>What a manager finds on the grid, and does from it.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class SkillGridTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -12,7 +12,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion.Skills;
 
 /// <summary>Which work makes which level, and who may know of it.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class SkillLevelTests
 {
     private const string Capacity = "retention-and-capacity";

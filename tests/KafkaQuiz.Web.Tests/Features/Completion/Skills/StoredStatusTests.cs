@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion.Skills;
 
 /// <summary>The departments' figures come from stored statuses, and the people's cells from their work. The two always agree.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class StoredStatusTests
 {
     private const int Steps = 50;

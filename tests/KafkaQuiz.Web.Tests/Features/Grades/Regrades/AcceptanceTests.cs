@@ -16,7 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Grades.Regrades;
 
 /// <summary>"Accept this too", with learners on practice clusters.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class AcceptanceTests : IAsyncLifetime
 {
     private const string CourseLab = "six-partitions";

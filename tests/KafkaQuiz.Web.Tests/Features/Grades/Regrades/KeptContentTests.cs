@@ -16,7 +16,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KafkaQuiz.Web.Tests.Features.Grades.Regrades;
 
 /// <summary>The course changes while an assignment is open.</summary>
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class KeptContentTests : IAsyncLifetime
 {
     private const string Picked = "4.3/empty-group";

@@ -24,7 +24,7 @@ namespace KafkaQuiz.Web.Tests.Features.Grades.Regrades;
 
 /// <summary>A question is corrected after it was answered. Each test has a chapter of its own, whose first single choice had another right answer before.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class RegradeTests(TestSite site) : IClassFixture<TestSite>
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

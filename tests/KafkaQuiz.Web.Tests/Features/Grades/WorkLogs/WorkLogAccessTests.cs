@@ -15,7 +15,7 @@ namespace KafkaQuiz.Web.Tests.Features.Grades.WorkLogs;
 
 /// <summary>Nobody but a learner and her staff reads her work log, and the staff read only what they assigned.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class WorkLogAccessTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private const string Lab = "clean-up";

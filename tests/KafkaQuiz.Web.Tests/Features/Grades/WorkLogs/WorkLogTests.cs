@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Tests.Features.Grades.WorkLogs;
 
 /// <summary>What a work log holds, and what its page lets the staff and the learner do.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class WorkLogTests
 {
     private const string Lab = "clean-up";

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Components;
 
 /// <summary>What the notes and questions of chapter 17 say, beyond what <see cref="ConnectLabTests"/> shows, on a real worker.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "components")]
 public sealed class ConnectClaimTests(RemoteSite site) : IClassFixture<RemoteSite>
 {
     private const string Source = """{"connector.class":"FileStreamSource","file":"in.txt","topic":"lines"}""";

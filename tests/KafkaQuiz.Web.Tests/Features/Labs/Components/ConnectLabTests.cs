@@ -9,7 +9,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Components;
 
 /// <summary>The labs of chapter 17 with a real worker. A learner makes several mistakes, and recovers as the hints say.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "components")]
 public sealed class ConnectLabTests(RemoteSite site) : IClassFixture<RemoteSite>
 {
     private const string Tolerate = "errors.tolerance=all";

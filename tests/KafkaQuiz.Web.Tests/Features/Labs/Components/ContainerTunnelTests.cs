@@ -5,7 +5,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Components;
 
 /// <summary>Who can reach the tunnel's ports for containers, on a simulated network that has no link to the real one.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "components")]
 public sealed class ContainerTunnelTests
 {
     /// <summary>Its own /sys lists its own bridges, and its own /run keeps the peers' namespaces from outliving it.</summary>

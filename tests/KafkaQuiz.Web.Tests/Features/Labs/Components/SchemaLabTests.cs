@@ -4,7 +4,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Components;
 
 /// <summary>The labs of chapter 19 with Apache Avro for Python. The runs of a test share a cluster, as a learner's do.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "components")]
 public sealed class SchemaLabTests(RemoteSite site) : IClassFixture<RemoteSite>
 {
     private const string App = "app.py";

@@ -4,7 +4,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Components;
 
 /// <summary>The labs of chapter 18 with Kafka Streams. The runs of a test share a cluster, as a learner's do.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "components")]
 public sealed class StreamsLabTests(RemoteSite site) : IClassFixture<RemoteSite>
 {
     private const string App = "App.java";

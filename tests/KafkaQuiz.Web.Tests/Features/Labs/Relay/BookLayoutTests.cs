@@ -6,7 +6,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Relay;
 
 /// <summary>Labs on real Kafka in the book's two layouts. The page's command is pasted unchanged, while Kafka is still starting.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class BookLayoutTests(RelayTests.Fixture fixture) : IClassFixture<RelayTests.Fixture>
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);

@@ -11,7 +11,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Relay;
 
 /// <summary>Which container the relay chooses, and what it runs there. A practice cluster stands in for the container's Kafka.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class ContainerSearchTests(RelayTests.Fixture fixture) : IClassFixture<RelayTests.Fixture>, IAsyncLifetime
 {
     private readonly LearnerComputer _computer = new();

@@ -14,7 +14,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Relay;
 
 /// <summary>One relay for labs on the learner's usual cluster and for labs with ports of their own.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class FollowedLabTests(RelayTests.Fixture fixture) : IClassFixture<RelayTests.Fixture>, IDisposable
 {
     private readonly LearnerComputer _computer = new();

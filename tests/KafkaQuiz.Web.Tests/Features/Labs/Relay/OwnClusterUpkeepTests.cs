@@ -6,7 +6,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Relay;
 
 /// <summary>A learner's own Kafka outlives its labs: it is cleaned up, or replaced by an empty one.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class OwnClusterUpkeepTests(RelayTests.Fixture fixture) : IClassFixture<RelayTests.Fixture>
 {
     private const string Defaults = "--entity-type brokers --entity-default";

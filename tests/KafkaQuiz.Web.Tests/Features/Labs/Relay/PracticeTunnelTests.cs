@@ -9,7 +9,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Relay;
 
 /// <summary>The line in a practice cluster's Connect tab.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class PracticeTunnelTests(RemoteSite site) : IClassFixture<RemoteSite>, IDisposable
 {
     private readonly LearnerComputer _computer = new();

@@ -11,7 +11,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Relay;
 
 /// <summary>Labs through the pasted command. A practice cluster outside the site stands in for the learner's Kafka.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "containers")]
 public sealed class RelayTests(RelayTests.Fixture fixture) : IClassFixture<RelayTests.Fixture>
 {
     private RemoteSite Site => fixture.Site;

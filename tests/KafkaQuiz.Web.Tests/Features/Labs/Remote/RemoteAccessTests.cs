@@ -136,7 +136,6 @@ public sealed class RemoteAccessTests(RemoteSite site) : IClassFixture<RemoteSit
     [InlineData(Way.Gateway)]
     [InlineData(Way.Tunnel)]
     [Trait("Category", "External")]
-    [Trait("Group", "starters")]
     public async Task Records_without_acknowledgement_arrive_although_the_client_leaves_at_once(Way way)
     {
         await using var learner = await RemoteLearner.StartAsync(site);

@@ -18,7 +18,6 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Remote;
 
 /// <summary>A downloaded starter, run as a process with nothing but its own tunnel. <c>eng/test-starters.sh</c> runs all four.</summary>
 [Trait("Category", "External")]
-[Trait("Group", "starters")]
 public sealed class StarterRunTests(RemoteSite site) : IClassFixture<RemoteSite>, IDisposable
 {
     private const string Lab = "keep-order";

@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Tests.Hosting;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
 [Trait("Category", "PostgreSql")]
-[Trait("Group", "postgresql")]
 public sealed class LaunchOnTwoNodesTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

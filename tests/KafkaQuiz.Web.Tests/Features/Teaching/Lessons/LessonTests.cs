@@ -22,7 +22,7 @@ namespace KafkaQuiz.Web.Tests.Features.Teaching.Lessons;
 
 /// <summary>An instructor leads a room. Each test has a class of its own.</summary>
 [Trait("Category", "Slow")]
-[Trait("AlsoOnPostgreSql", "postgresql")]
+[Trait("Category", "BothDatabases")]
 public sealed class LessonTests(ClassPeople people) : IClassFixture<ClassPeople>, IAsyncLifetime
 {
     private NewClass _made = null!;

@@ -24,7 +24,6 @@ public sealed class PagesUnderPathTests(ClassPeopleUnderPath people) : IClassFix
 
     [Fact]
     [Trait("Category", "Slow")]
-    [Trait("Group", "browsers")]
     public async Task No_address_on_any_page_leaves_the_path()
     {
         var crawl = new PageCrawl(people, FindAddressesOutsidePath);

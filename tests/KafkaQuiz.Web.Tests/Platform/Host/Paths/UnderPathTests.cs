@@ -203,7 +203,6 @@ public sealed class UnderPathTests(SiteUnderPath fixture) : IClassFixture<SiteUn
 
     [Fact]
     [Trait("Category", "PostgreSql")]
-    [Trait("Group", "postgresql")]
     public async Task What_another_node_serves_has_the_path_once()
     {
         await using var nodes = await TwoNodes.StartAsync(publicUrl: "http://localhost/quiz");

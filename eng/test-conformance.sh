@@ -1,7 +1,11 @@
 # shellcheck shell=bash
-# Sourced by .ci/run for the parts of --all: sets up the tests that otherwise run only on request.
+# Sourced for the parts of .ci/run --all after the gate: sets up what the external tests need, also those that otherwise run only on request.
 
-export KAFKAQUIZ_TEST_RECORDINGS=check KAFKAQUIZ_TEST_VERSIONS=2.8
+[ -d ../shared/containers ] && : "${KAFKAQUIZ_TEST_CONTAINERS:=$(readlink -f ../shared/containers)}"
+. eng/test-containers.sh
+. eng/test-components.sh
+
+export KAFKAQUIZ_TEST_INSTALLED=1 KAFKAQUIZ_TEST_RECORDINGS=check KAFKAQUIZ_TEST_VERSIONS=2.8
 
 if [ -z "${KAFKAQUIZ_TEST_RELEASES:-}" ] && [ -x ../shared/java/kafka-home ]; then
   export KAFKAQUIZ_TEST_RELEASES=$PWD/artifacts/kafka-releases

@@ -62,7 +62,7 @@ internal static class LiveSittings
             var shown = new LiveCandidate(candidate.Status, candidate.End)
             {
                 NeedsApproval = candidate is { NeedsApproval: true, Status: WorkState.ToDo or WorkState.Missing },
-            HasJoinedLate = candidate.Hold == AdmissionHold.JoinedLate,
+                HasJoinedLate = candidate.Hold == AdmissionHold.JoinedLate,
                 Refusal = refusals[row.Member]
                     .Where(refusal => StillApplies(refusal, candidate, works.GetValueOrDefault(row.Member), isWaiting, whole.At))
                     .MaxBy(refusal => refusal.At),

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Sourced for the parts of .ci/run --all after the gate: sets up what the external tests need, also those that otherwise run only on request.
+# Sourced for the parts of .ci/run --all after the gate: sets up what their tests need, also those that otherwise run only on request.
 
 [ -d ../shared/containers ] && : "${KAFKAQUIZ_TEST_CONTAINERS:=$(readlink -f ../shared/containers)}"
 . eng/test-containers.sh

@@ -26,7 +26,7 @@ prepare_tests() { # the first part to run; the linters belong to the gate
   echo "Prepared the tests in $SECONDS s."
 }
 
-prepare_external_tests() { # parts…
+prepare_conformance() { # parts…
   . eng/test-conformance.sh
   case " $* " in *" EndToEnd "*) prepare_archives && use_precompiled_assemblies || packaging=1 ;; esac
 }

@@ -99,7 +99,7 @@ jobs:
           node-version: 26
       - run: docker pull apache/kafka:4.3.1
       # Those that need a program which this runner lacks are skipped; the job "test" runs them.
-      - run: KAFKAQUIZ_TEST_INSTALLED=1 ./test --external
+      - run: KAFKAQUIZ_TEST_INSTALLED=1 ./test --filter='/[Category=External]'
 
   build:
     name: Build (${{ matrix.os }})

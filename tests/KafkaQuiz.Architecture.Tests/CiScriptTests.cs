@@ -18,7 +18,7 @@ public sealed class CiScriptTests : IDisposable
         while [ "$1" != -result-xml ]; do shift; done
         echo '<assembly>' >"$2"
         while read -r project method category result reason; do
-          query='Category!=External' && [ "$category" = External ] && query=Category=External
+          query='(Category!=External)&(Category!=Long)' && [ "$category" = External ] && query=Category=External
           case "$options" in *"KafkaQuiz.$project.Tests.dll"*" /[$query] "*) ;; *) continue ;; esac
           echo "$method${KAFKA_HOME:+-on-Kafka}" >>artifacts/ran
           echo "<test name=\"$method\" result=\"$result\"><reason>$reason</reason></test>"
@@ -33,7 +33,7 @@ public sealed class CiScriptTests : IDisposable
         mkdir -p .ci artifacts bin eng/archives labs src
         cp "$0/test" . && cp "$0/.ci/run" .ci && cp -R "$0"/eng/*.sh "$0/eng/tests" eng && : >eng/archives/build.sh
         echo 'prepare_tests() { echo "$1" >>artifacts/prepared; lint=${LINT:-0} packaging=0; }' >eng/test-preparation.sh
-        echo 'prepare_external_tests() { echo "$@" >>artifacts/prepared; }' >>eng/test-preparation.sh
+        echo 'prepare_conformance() { echo "$@" >>artifacts/prepared; }' >>eng/test-preparation.sh
         cp runner bin/dotnet && chmod +x bin/dotnet && PATH="$PWD/bin:${KAFKAQUIZ_TEST_BASH:+$KAFKAQUIZ_TEST_BASH:}$PATH"
         for name in KafkaQuiz.Data.Tests KafkaQuiz.Labs.Tests KafkaQuiz.Protocol.Tests; do
           mkdir -p tests/$name && touch tests/$name/$name.csproj
@@ -59,7 +59,7 @@ public sealed class CiScriptTests : IDisposable
         Assert.Equal("One Two", await RunJoinedAsync($"({before}) >/dev/null 2>&1; ran .ci/run"));
 
     [Fact]
-    public async Task Only_the_external_tests_get_a_real_Kafka() =>
+    public async Task The_gate_gets_no_real_Kafka() =>
         Assert.Equal("One Two Three-on-Kafka Four-on-Kafka", await RunJoinedAsync("export KAFKA_HOME=kafka; ran .ci/run --all"));
 
     [Fact]

@@ -127,11 +127,11 @@ public sealed class TestScriptTests : IDisposable
     [InlineData("--quick", "Quick Roster")]
     [InlineData("--shuffle", "Quick Roster Journey Lab")]
     [InlineData("--gate", "Quick Roster Slow Race Journey Lab Replay Nested")]
-    [InlineData("--external", "Lab Kafka Upgrade")]
-    [InlineData("--all", "Quick Roster Slow Race Journey Lab Kafka Upgrade Replay Nested")]
-    [InlineData("Web", "Quick Roster Slow Race Journey Lab Kafka Upgrade Replay Nested")]
+    [InlineData("--conformance", "Lab Kafka Upgrade Term")]
+    [InlineData("--all", "Quick Roster Slow Race Journey Lab Kafka Upgrade Term Replay Nested")]
+    [InlineData("Web", "Quick Roster Slow Race Journey Lab Kafka Upgrade Term Replay Nested")]
     [InlineData("Web --quick", "Quick Roster")]
-    [InlineData("--external --filter=/*/*/ReplayTests", "Lab Kafka Upgrade Replay")]
+    [InlineData("--quick --filter=/*/*/ReplayTests", "Quick Roster Replay")]
     [InlineData("--filter=/*/*/ReplayTests+*", "Nested")]
     public async Task The_filters_select_tests_by_their_categories(string arguments, string expected)
     {
@@ -145,6 +145,7 @@ public sealed class TestScriptTests : IDisposable
             new("Lab", "KafkaTests", "Category=External", "Category=Smoke"),
             new("Kafka", "KafkaTests", "Category=External"),
             new("Upgrade", "UpgradeTests", "Category=Slow", "Category=External"),
+            new("Term", "TermTests", "Category=Slow", "Category=Long"),
             new("Replay", "ReplayTests", "Category=Slow"),
             new("Nested", "ReplayTests+FirstHalf", "Category=Slow"),
         ];
@@ -156,9 +157,10 @@ public sealed class TestScriptTests : IDisposable
     }
 
     [Theory]
-    [InlineData("--gate")]
-    [InlineData("--postgresql")]
-    public async Task The_run_on_PostgreSQL_repeats_the_marked_tests_that_ran_on_SQLite(string argument)
+    [InlineData("--gate", "Race")]
+    [InlineData("--conformance", "Race Roster")]
+    [InlineData("--postgresql", "Race Roster")]
+    public async Task The_run_on_PostgreSQL_repeats_the_marked_tests_that_ran_on_SQLite(string argument, string expected)
     {
         FilteredTest[] tests =
         [
@@ -174,7 +176,7 @@ public sealed class TestScriptTests : IDisposable
         await RunAsync(argument);
 
         string call = Calls.Single(call => call.StartsWith("postgresql", StringComparison.Ordinal));
-        Assert.Equal("Race Roster", FilteredTest.Select(tests, call));
+        Assert.Equal(expected, FilteredTest.Select(tests, call));
     }
 
     [Fact]

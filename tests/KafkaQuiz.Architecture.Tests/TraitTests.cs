@@ -13,7 +13,7 @@ public sealed partial class TraitTests
             .Select(trait => $"{trait.Groups["name"].Value}={trait.Groups["value"].Value}");
 
         Assert.Equal(
-            ["Category=BothDatabases", "Category=External", "Category=PostgreSql", "Category=Slow", "Category=Smoke"],
+            ["Category=BothDatabases", "Category=External", "Category=Long", "Category=PostgreSql", "Category=Slow", "Category=Smoke"],
             traits.Distinct().Order(StringComparer.Ordinal));
     }
 

@@ -3,6 +3,7 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd;
 
 /// <summary>Runs the tests in <c>tests/browser</c>, which are written for Node.js.</summary>
+[Trait("Category", "Long")]
 public sealed class BrowserScriptTests(SharedServer shared)
 {
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "browser");

@@ -165,6 +165,7 @@ public sealed class ClientSmokeTests : IAsyncLifetime
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task Kcat_produces_lists_and_consumes()
     {
         Assert.SkipUnless(File.Exists("/usr/bin/kcat"), "kcat is not installed (apt-get install kcat)");

@@ -31,6 +31,7 @@ public sealed class CommandReplayTests
 
     [Theory]
     [MemberData(nameof(LabsWhoseCommandsFinishTasks))]
+    [Trait("Category", "Long")]
     public async Task A_command_that_is_still_offered_after_a_wrong_attempt_finishes_its_task(string id)
     {
         var lab = ShippedCourse.Loaded.Content!.Full.Lab(id)!.For(1);

@@ -10,6 +10,7 @@ namespace KafkaQuiz.Workbench.Tests;
 /// Every incident, replayed for each of its causes: correct attempts pass, flawed ones fail, and doing nothing earns nothing.
 /// </summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class IncidentReplayTests
 {
     internal static IReadOnlyList<LabDefinition> Incidents { get; } =

@@ -54,6 +54,7 @@ public sealed class LabScoreTrial(ITestOutputHelper output)
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task Attempts_score_about_what_they_were_given_beforehand()
     {
         int seeds = ReadNumber("KAFKAQUIZ_TRIAL_SEEDS", 0);

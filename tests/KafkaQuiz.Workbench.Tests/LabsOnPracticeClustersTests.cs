@@ -37,6 +37,7 @@ public static class LabsOnPracticeClustersTests
     public static TheoryData<string> Third(int index) => [.. labs.Value.Where((_, position) => position % 3 == index).Select(lab => lab.Id)];
 
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public sealed class FirstThird
     {
         [Theory]
@@ -45,6 +46,7 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public sealed class SecondThird
     {
         [Theory]
@@ -53,6 +55,7 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public sealed class LastThird
     {
         [Theory]

@@ -31,6 +31,7 @@ public sealed partial class NoteCommandTests
 
     [Theory]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     [MemberData(nameof(Notes))]
     public async Task Every_example_prints_what_its_note_shows(string section, Language language)
     {

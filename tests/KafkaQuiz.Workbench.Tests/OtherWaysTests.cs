@@ -12,6 +12,7 @@ namespace KafkaQuiz.Workbench.Tests;
 
 /// <summary>Correct work passes whichever client did it and in whichever order: labs solved otherwise than by their reference solution.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class OtherWaysTests
 {
     private static readonly Lazy<IReadOnlyList<LabDefinition>> labs = new(() => ShippedCourse.Loaded.Content!.Labs);

@@ -19,6 +19,7 @@ public sealed class PlaygroundSceneTests
 
     [Theory]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     [MemberData(nameof(SceneIds))]
     public async Task What_happens_in_a_scene_fits_its_right_prediction_and_no_other(string id)
     {

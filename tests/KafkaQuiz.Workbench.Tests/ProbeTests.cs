@@ -25,6 +25,7 @@ public sealed class ProbeTests
     [Theory]
     [MemberData(nameof(LabsWithRealProgram))]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task A_lab_with_a_real_program_pays_nothing_without_work(string id)
     {
         var lab = Labs.Single(found => found.Id == id);

@@ -14,6 +14,7 @@ public sealed class ReplaySettlingTests
     [InlineData("classic")]
     [InlineData("consumer")]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task A_wrong_attempt_that_ends_during_a_rebalance_is_judged_after_it(string protocol)
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -12,6 +12,7 @@ public sealed class LevelSimulationTests(ITestOutputHelper output)
     [InlineData(0.6)]
     [InlineData(0.0)]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public void The_level_check_is_more_accurate_than_25_random_or_evenly_spread_questions(double correlation)
     {
         var questions = LevelQuestion.ListFor(BankReplayTests.Course);

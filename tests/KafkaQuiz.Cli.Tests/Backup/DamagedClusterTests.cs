@@ -3,6 +3,7 @@ using KafkaQuiz.Operations;
 namespace KafkaQuiz.Cli.Tests.Backup;
 
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class DamagedClusterTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kafkaquiz-damaged-cluster-").FullName;

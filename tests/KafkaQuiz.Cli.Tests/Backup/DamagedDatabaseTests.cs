@@ -6,6 +6,7 @@ using Microsoft.Data.Sqlite;
 namespace KafkaQuiz.Cli.Tests.Backup;
 
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class DamagedDatabaseTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kafkaquiz it's damaged ").FullName;

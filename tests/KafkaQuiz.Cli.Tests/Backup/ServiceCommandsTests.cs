@@ -9,6 +9,7 @@ namespace KafkaQuiz.Cli.Tests.Backup;
 /// </summary>
 [Trait("Category", "PostgreSql")]
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class ServiceCommandsTests : IDisposable
 {
     private const string Prefix = "sudo -u kafkaquiz /opt/kafkaquiz/kafkaquiz ";

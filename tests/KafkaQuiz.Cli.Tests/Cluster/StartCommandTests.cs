@@ -9,6 +9,7 @@ namespace KafkaQuiz.Cli.Tests.Cluster;
 
 /// <summary>`cluster start` as a program of its own.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class StartCommandTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Cli.Tests.Content;
 
 /// <summary>The command line as a program of its own, on a small course in a temporary folder.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class ContentCommandTests : IDisposable
 {
     private const string Bank = """

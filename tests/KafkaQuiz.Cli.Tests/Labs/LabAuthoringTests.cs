@@ -6,6 +6,7 @@ namespace KafkaQuiz.Cli.Tests.Labs;
 
 /// <summary>What an author or a learner with a machine of their own runs: lab new, lint, test, try, check.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LabAuthoringTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("kafkaquiz-authoring-").FullName;

@@ -12,6 +12,7 @@ namespace KafkaQuiz.Cli.Tests.Labs;
 
 /// <summary><c>lab check</c> without a server, on a cluster of one's own: full marks for correct work, or a word on what is needed.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LabCheckTests : IDisposable
 {
     private static readonly Lazy<CourseContent> content = new(() => ContentLoader.Load(CliProgram.Repository).Content!);

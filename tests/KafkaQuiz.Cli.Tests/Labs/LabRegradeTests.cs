@@ -15,6 +15,7 @@ namespace KafkaQuiz.Cli.Tests.Labs;
 
 /// <summary>A server's database with evaluations that an older version of a lab gave, and the command that grades them again.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LabRegradeTests : IAsyncLifetime
 {
     private const string Id = "six-partitions";

@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Cli.Tests.Server;
 
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class RecoverAdminCommandTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kafkaquiz-recovery-").FullName;

@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What only a real browser shows of accounts: passkeys, the browser's time zone, how much fits a phone.</summary>
+[Trait("Category", "Long")]
 public sealed class AccountTests(Chromium chromium, SharedServer shared)
 {
     private const string Password = "맑은 물이 흐르는 골짜기 27";

@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor follows sixty people towards a deadline, writes to those who are behind, and helps one in a lab.</summary>
+[Trait("Category", "Long")]
 public sealed class DeadlineAndHelpTests(Chromium chromium, SharedServer shared)
 {
     /// <summary>Counts the elements that lie wholly in the window, and that nothing covers.</summary>

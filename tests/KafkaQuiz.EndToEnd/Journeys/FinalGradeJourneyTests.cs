@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor goes from the registrar's roster to letter grades and the file that goes back to the registrar.</summary>
+[Trait("Category", "Long")]
 public sealed class FinalGradeJourneyTests(Chromium chromium, SharedServer shared)
 {
     private const string Roster = """

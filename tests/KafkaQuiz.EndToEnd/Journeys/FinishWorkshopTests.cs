@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The last afternoon of the three-day plan, without a roster, a grading scale or a configured issuer.</summary>
+[Trait("Category", "Long")]
 public sealed class FinishWorkshopTests(Chromium chromium, SharedServer shared)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

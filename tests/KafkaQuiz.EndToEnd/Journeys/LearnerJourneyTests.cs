@@ -8,6 +8,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>The main job, once through, in a browser: sign up, take a quiz while the server dies, do a lab, see the progress.</summary>
+[Trait("Category", "Long")]
 public sealed class LearnerJourneyTests(Chromium chromium, SharedServer shared, RealKafka kafka) : IClassFixture<RealKafka>
 {
     [Fact]

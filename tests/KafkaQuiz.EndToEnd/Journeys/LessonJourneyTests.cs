@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>A lesson that is led from the pages alone, over HTTP/1.1.</summary>
+[Trait("Category", "Long")]
 public sealed class LessonJourneyTests(Chromium chromium)
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -4,6 +4,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace KafkaQuiz.EndToEnd.Journeys;
 
+[Trait("Category", "Long")]
 public sealed class NoteJourneyTests(Chromium chromium, SharedServer shared)
 {
     private static readonly LocatorAssertionsToContainTextOptions Patient = new() { Timeout = Patience.Milliseconds };

@@ -8,6 +8,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>An instructor brings last year's exam, in Korean, and runs it as a private one.</summary>
+[Trait("Category", "Long")]
 public sealed partial class OwnExamTests(Chromium chromium, SharedServer shared)
 {
     // The key of the first question is wrong, and is corrected after the exam.

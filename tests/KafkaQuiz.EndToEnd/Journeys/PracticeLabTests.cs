@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>Labs from the first click to completion on practice clusters, through the terminal of the page.</summary>
+[Trait("Category", "Long")]
 public sealed partial class PracticeLabTests(Chromium chromium, SharedServer shared)
 {
     private const string Servers = "--bootstrap-server localhost:9092";

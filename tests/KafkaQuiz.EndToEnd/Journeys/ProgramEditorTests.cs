@@ -13,6 +13,7 @@ public sealed class ProgramEditorTests(Chromium chromium, SharedServer shared)
     private const string Lab = "at-least-once";
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task The_sandbox_refuses_the_page_its_storage_and_every_address_but_its_cluster()
     {
         using var elsewhere = new TcpListener(IPAddress.Loopback, 0);
@@ -75,6 +76,7 @@ public sealed class ProgramEditorTests(Chromium chromium, SharedServer shared)
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Errors_name_their_line_and_a_loop_or_a_flood_is_stopped_without_losing_the_program()
     {
         await using var profile = await chromium.NewProfileAsync("en-GB", width: 1366, height: 768);

@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>From an empty class, through a plan, pasted grades and an appeal, to the registrar's file.</summary>
+[Trait("Category", "Long")]
 public sealed class ScheduledTermTests(Chromium chromium, SharedServer shared)
 {
     private const int Assignments = 32;

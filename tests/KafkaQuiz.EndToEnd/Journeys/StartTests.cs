@@ -5,6 +5,7 @@ using KafkaQuiz.EndToEnd.Support;
 namespace KafkaQuiz.EndToEnd.Journeys;
 
 /// <summary>What somebody who types <c>./run</c> reads.</summary>
+[Trait("Category", "Long")]
 public sealed class StartTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

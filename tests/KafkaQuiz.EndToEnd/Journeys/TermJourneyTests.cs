@@ -50,6 +50,7 @@ public sealed class TermJourneyTests(Chromium chromium)
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task A_question_that_was_picked_while_another_tab_signed_out_is_ticked_again_after_signing_in()
     {
         await using var ownSite = new SharedServer();

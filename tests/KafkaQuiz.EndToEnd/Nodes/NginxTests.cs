@@ -6,6 +6,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>Two nodes behind nginx, with the configuration that the product brings along.</summary>
+[Trait("Category", "Long")]
 public sealed class NginxTests
 {
     [Fact]

@@ -8,6 +8,7 @@ using KafkaQuiz.TestKit;
 namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>Two web nodes with one PostgreSQL server, behind one address.</summary>
+[Trait("Category", "Long")]
 public sealed partial class NodesTests
 {
     [Fact]

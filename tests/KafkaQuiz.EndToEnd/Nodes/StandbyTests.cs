@@ -6,6 +6,7 @@ namespace KafkaQuiz.EndToEnd.Nodes;
 
 /// <summary>A primary with a synchronous standby, both named in the address.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class StandbyTests
 {
     [Fact]

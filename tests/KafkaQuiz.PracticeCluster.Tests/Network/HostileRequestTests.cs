@@ -12,6 +12,7 @@ namespace KafkaQuiz.Practice.Tests.Network;
 /// that is served, and damaged copies of them. A handler answers or the connection closes; none fails.
 /// </summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class HostileRequestTests : IAsyncLifetime
 {
     private const int Damaged = 6;

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Practice.Tests.Network;
 /// <summary>Connections that do nothing.</summary>
 [Collection(nameof(MeasuredTests))]
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class ManyConnectionsTests() : NetworkTest(new() { Brokers = 3 })
 {
     [Fact]

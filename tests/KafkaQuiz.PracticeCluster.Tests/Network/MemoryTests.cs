@@ -8,6 +8,7 @@ namespace KafkaQuiz.Practice.Tests.Network;
 /// <summary>Clients that would have the cluster hold their bytes, or its own, for ever.</summary>
 [Collection(nameof(MeasuredTests))]
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class MemoryTests() : NetworkTest(new() { Brokers = 1, MaxRequestSize = 16 * 1024 * 1024 })
 {
     /// <summary>The start of a produce request of 16 MiB, cut at a size.</summary>

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Practice.Tests.OtherClients;
 
 /// <summary>KafkaJS 2.2.4, a client of its own in JavaScript, which eng/test-tools.sh installs. What it does is in kafkajs/client.js.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class KafkaJsTests : OtherClientTest
 {
     private static readonly string? Node = ExternalProgram.Find("node");

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Practice.Tests.OtherClients;
 
 /// <summary>kafka-python 2.0.2, Debian's, with the system's Python. What it does is in python/client.py.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class KafkaPythonTests : OtherClientTest
 {
     private const string Python = "/usr/bin/python3";

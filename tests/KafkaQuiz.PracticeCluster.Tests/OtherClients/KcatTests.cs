@@ -5,6 +5,7 @@ namespace KafkaQuiz.Practice.Tests.OtherClients;
 
 /// <summary>kcat 1.7 (librdkafka 2.0).</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class KcatTests : OtherClientTest
 {
     private static readonly string? Kcat = ExternalProgram.Find("kcat");

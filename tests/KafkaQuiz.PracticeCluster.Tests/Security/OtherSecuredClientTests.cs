@@ -4,6 +4,7 @@ namespace KafkaQuiz.Practice.Tests.Security;
 
 /// <summary>kafka-python, kcat and KafkaJS log in by each SASL mechanism that they have, write and read; a wrong password is told.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class OtherSecuredClientTests : IAsyncLifetime
 {
     private static readonly PracticeUser Root = new("admin", "admin-secret") { IsSuperUser = true };

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 /// <c>KAFKAQUIZ_TRIAL_SEEDS</c> runs every action for every cause, on that many seeds.
 /// </summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class GeneratedAttemptTests(ITestOutputHelper output)
 {
     [Fact]

@@ -141,6 +141,7 @@ public sealed partial class IncidentOperationTests
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task Each_cause_has_hints_of_its_own_whose_commands_print_something()
     {
         var silent = new List<string>();

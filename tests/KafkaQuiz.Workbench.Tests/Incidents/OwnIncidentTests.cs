@@ -9,6 +9,7 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 
 /// <summary>An instructor's incident, from its draft to the test before it is published.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class OwnIncidentTests
 {
     private const string Id = "own-0123456789abcdef";

@@ -12,6 +12,7 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 
 /// <summary>The learner's time is up right after their last command.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class PendingRecoveryTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -9,6 +9,7 @@ namespace KafkaQuiz.Workbench.Tests.Incidents;
 
 /// <summary>An incident is recovered only once its cause is gone. <c>KAFKAQUIZ_TRIAL_SEEDS</c> sets the seeds per cause.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class RecoveryTests(ITestOutputHelper output)
 {
     private const string Configure = "kafka-configs.sh --alter --add-config ";

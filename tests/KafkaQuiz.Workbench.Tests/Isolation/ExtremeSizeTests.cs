@@ -22,6 +22,7 @@ public sealed class ExtremeSizeTests
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task Every_command_stops_when_asked_and_fits_a_small_heap_while_another_lab_works()
     {
         if (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes > HeapLimit)

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Workbench.Tests.Mistakes;
 
 /// <summary>The attempts that <c>lab test</c> derives, for every lab of the course that has a solution to replay.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class DerivedAttemptTests
 {
     private static readonly MistakeTestOptions options = new()

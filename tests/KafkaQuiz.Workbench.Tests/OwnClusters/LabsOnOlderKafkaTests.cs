@@ -10,6 +10,7 @@ namespace KafkaQuiz.Workbench.Tests.OwnClusters;
 
 /// <summary>Two labs on 2.8's API versions; with <c>KAFKAQUIZ_TEST_VERSIONS=4.0,3.9,2.8</c>, every lab that allows an own cluster.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LabsOnOlderKafkaTests
 {
     private const ulong Seed = 20261230;

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Workbench.Tests.Recording;
 
 /// <summary>Outcomes that an author can require, although the state at its end does not show them, or shows something else.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class AskedOutcomeTests
 {
     private const string Create = "kafka-topics.sh --create --topic shop";

@@ -6,6 +6,7 @@ namespace KafkaQuiz.Workbench.Tests.Recording;
 
 /// <summary>With every row left as it was proposed, the real grader accepts other right ways, and refuses the usual wrong ones.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class FairRowTests
 {
     private const string Create = "kafka-topics.sh --create --topic shop";

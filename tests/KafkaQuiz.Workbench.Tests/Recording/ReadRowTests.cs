@@ -5,6 +5,7 @@ namespace KafkaQuiz.Workbench.Tests.Recording;
 
 /// <summary>Rows about how a topic was read, graded by the real grader.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class ReadRowTests
 {
     private const string RoundRobin = " --producer-property partitioner.class=org.apache.kafka.clients.producer.RoundRobinPartitioner";

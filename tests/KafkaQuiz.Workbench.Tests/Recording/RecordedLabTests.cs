@@ -6,6 +6,7 @@ namespace KafkaQuiz.Workbench.Tests.Recording;
 
 /// <summary>Exercises as courses have them, recorded and then graded by the real grader.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class RecordedLabTests
 {
     private const string Producer = "kafka-console-producer.sh --topic ";

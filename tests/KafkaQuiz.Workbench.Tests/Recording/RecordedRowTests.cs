@@ -9,6 +9,7 @@ namespace KafkaQuiz.Workbench.Tests.Recording;
 
 /// <summary>Rows that depend on an earlier task, as the grader and the test before publishing treat them.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class RecordedRowTests
 {
     private const string Create = "kafka-topics.sh --create --topic shop";

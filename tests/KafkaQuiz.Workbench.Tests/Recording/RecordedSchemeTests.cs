@@ -13,6 +13,7 @@ namespace KafkaQuiz.Workbench.Tests.Recording;
 /// model-labelled. A score may be off by <see cref="Tolerance"/>, except that no work must earn exactly nothing.
 /// </summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed partial class RecordedSchemeTests
 {
     private const int Tolerance = 20;

@@ -13,6 +13,7 @@ namespace KafkaQuiz.Workbench.Tests.Rules;
 
 /// <summary>Company rules on the labs of the course.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed partial class AttachedRulesTests
 {
     private static readonly CompanyRules rules = new()

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Workbench.Tests.Rules;
 
 /// <summary>The lab that company rules generate, tested as on publishing.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class RulesLabTests
 {
     private static readonly CompanyRules all = new()

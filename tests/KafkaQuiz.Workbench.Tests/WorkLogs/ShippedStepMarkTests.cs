@@ -24,6 +24,7 @@ public static class ShippedStepMarkTests
         [.. ShippedCourse.Loaded.Content!.Full.LabsOfKind(kind).Where(lab => lab.RunsWith is null).Select(lab => lab.Id)];
 
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public sealed class StandardLabs
     {
         [Theory]
@@ -46,6 +47,7 @@ public static class ShippedStepMarkTests
     }
 
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public sealed class Incidents
     {
         [Theory]

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Every address of the feature with everybody who may come to it. One that is not in the table fails; so does one that lets in anybody whom the table does not name.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed partial class ClassAccessTests(ClassPeople people) : IClassFixture<ClassPeople>
 {
     private static readonly Who[] all = Enum.GetValues<Who>();

@@ -11,6 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Changes to many grades, marks or questions during an exam on SQLite.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LargeChangeTests(MarkingPeople people) : LongWriteGuardTests(people), IClassFixture<MarkingPeople>
 {
     [Fact]

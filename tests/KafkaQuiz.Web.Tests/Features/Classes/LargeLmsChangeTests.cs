@@ -14,6 +14,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>Large LMS courses during an exam on SQLite.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LargeLmsChangeTests(LmsPeople people) : LongWriteGuardTests(people), IClassFixture<LmsPeople>
 {
     [Theory]

@@ -88,6 +88,7 @@ public sealed class LongWriteGuardOnSqliteTests(ClassPeople people) : LongWriteG
 }
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class LongWriteGuardOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : LongWriteGuardTests(people), IClassFixture<ClassPeopleOnPostgreSql>
 {

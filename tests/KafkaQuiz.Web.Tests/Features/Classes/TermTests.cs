@@ -17,6 +17,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes;
 
 /// <summary>A whole term with all that happens in one, against a computation that shares no code with the product.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class TermTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

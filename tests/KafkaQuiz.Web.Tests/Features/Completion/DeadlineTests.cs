@@ -98,6 +98,7 @@ public sealed class DeadlineTests(ClassPeople people) : IClassFixture<ClassPeopl
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task Two_nodes_remind_each_learner_who_is_behind_once_and_nobody_who_opted_out_or_waits_for_a_result()
     {
         string shared = await MigratedDatabases.CreateAsync();

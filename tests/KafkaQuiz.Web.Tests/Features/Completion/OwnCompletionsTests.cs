@@ -20,6 +20,7 @@ public sealed class OwnCompletionsOnSqliteTests : OwnCompletionsTests
 }
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class OwnCompletionsOnPostgreSqlTests : OwnCompletionsTests
 {
     protected override async Task<TestSite> SiteAsync() =>

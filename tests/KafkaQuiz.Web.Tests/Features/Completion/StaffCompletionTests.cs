@@ -18,6 +18,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion;
 public sealed class StaffCompletionOnSqliteTests(ClassPeople people) : StaffCompletionTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class StaffCompletionOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : StaffCompletionTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

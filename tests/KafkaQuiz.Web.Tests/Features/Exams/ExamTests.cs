@@ -23,6 +23,7 @@ namespace KafkaQuiz.Web.Tests.Features.Exams;
 public sealed class ExamsOnSqliteTests(ClassPeople people) : ExamTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class ExamsOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : ExamTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 /// <summary>Quizzes that an instructor composes, results that are held back, and what a lab's result rests on. No clock moves here.</summary>

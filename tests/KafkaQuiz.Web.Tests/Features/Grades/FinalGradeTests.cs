@@ -15,6 +15,7 @@ namespace KafkaQuiz.Web.Tests.Features.Grades;
 public sealed class FinalGradeOnSqliteTests(ClassPeople people) : FinalGradeTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class FinalGradeOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : FinalGradeTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

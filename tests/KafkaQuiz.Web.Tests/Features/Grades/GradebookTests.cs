@@ -17,6 +17,7 @@ namespace KafkaQuiz.Web.Tests.Features.Grades;
 public sealed class GradebookOnSqliteTests(ClassPeople people) : GradebookTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class GradebookOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : GradebookTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 /// <summary>A small class through a term, written into the ledger as learners would have done it.</summary>

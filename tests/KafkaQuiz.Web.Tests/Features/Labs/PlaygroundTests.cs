@@ -148,6 +148,7 @@ public sealed class PlaygroundTests(TestSite site) : IClassFixture<TestSite>
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task Another_node_passes_the_page_and_its_buttons_on_to_the_node_that_runs_the_playground()
     {
         await using var nodes = await TwoNodes.StartAsync();

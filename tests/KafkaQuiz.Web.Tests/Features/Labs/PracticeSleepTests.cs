@@ -11,6 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>Practice clusters go to sleep on disk when they are not used and when the server stops, and wake with all that was on them.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class PracticeSleepTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

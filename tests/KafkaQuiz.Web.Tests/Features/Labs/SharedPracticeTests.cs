@@ -11,6 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Labs;
 
 /// <summary>A practice cluster belongs to its learner, whichever of several web nodes answers.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class SharedPracticeTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -144,6 +144,7 @@ public sealed class HelpRequestTests(ClassPeople people) : IClassFixture<ClassPe
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_request_and_the_workspace_reach_the_node_that_runs_the_cluster()
     {
         await using var nodes = await TwoNodes.StartAsync();

@@ -12,6 +12,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Api;
 
 /// <summary>Generates a client with openapi-typescript, compiles <c>TypeScriptClient/term.ts</c> against it in strict mode and runs it.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class TypeScriptClientTests : IDisposable
 {
     private static readonly string Packages = Path.Combine(

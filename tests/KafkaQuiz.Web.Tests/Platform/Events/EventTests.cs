@@ -22,6 +22,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Events;
 
 /// <summary>What other systems are told of learners.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class EventTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

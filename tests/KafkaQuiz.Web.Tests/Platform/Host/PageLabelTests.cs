@@ -14,6 +14,7 @@ public sealed class PageLabelTests(ClassPeople people) : IClassFixture<ClassPeop
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task Every_field_of_a_linked_page_has_a_label()
     {
         var crawl = new PageCrawl(people, FindViolations);

@@ -12,6 +12,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Mail;
 
 /// <summary>The limits of a mail provider are those of the whole account, however many nodes send for it.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class MailOnSeveralNodesTests
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);

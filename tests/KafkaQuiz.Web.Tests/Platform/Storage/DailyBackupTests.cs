@@ -234,6 +234,7 @@ public sealed class DailyBackupTests : IDisposable
     [InlineData(false)]
     [InlineData(true)]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task An_unfinished_lab_continues_with_its_undo_point_from_a_backup_on_another_machine_and_engine(bool isServerRunning)
     {
         string email, backup;
@@ -276,6 +277,7 @@ public sealed class DailyBackupTests : IDisposable
     [InlineData(false)]
     [InlineData(true)]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_restore_replaces_a_damaged_cluster_and_leaves_an_intact_one(bool isOnPostgreSql)
     {
         await using var site = CreateSite(isOnPostgreSql ? await MigratedDatabases.CreateAsync() : "");

@@ -14,6 +14,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>What an attempt costs on PostgreSQL, counted on the wire.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class DatabaseTrafficTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

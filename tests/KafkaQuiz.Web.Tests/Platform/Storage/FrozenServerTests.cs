@@ -13,6 +13,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 /// A database server that keeps its connections open and answers nothing. Left to the driver, none of this would ever return.
 /// </summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class FrozenServerTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

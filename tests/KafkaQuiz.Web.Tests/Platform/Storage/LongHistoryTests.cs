@@ -13,6 +13,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>Pages read the newest grades, not a learner's whole history.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class LongHistoryTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -7,6 +7,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>The same odd text goes to a server on each engine, and both must answer alike.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class OddTextTests
 {
     private static readonly string[] Names = ["Kim Minsu", "ÉLODIE Ørsted", "김민수", "100%_done", @"back\slash"];

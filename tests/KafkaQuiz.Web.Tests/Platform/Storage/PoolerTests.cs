@@ -10,6 +10,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>Behind PgBouncer in transaction mode, with no setting on either side that says so.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class PoolerTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

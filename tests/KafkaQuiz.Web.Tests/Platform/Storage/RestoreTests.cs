@@ -11,6 +11,7 @@ namespace KafkaQuiz.Web.Tests.Platform.Storage;
 
 /// <summary>A backup that another server made is restored into one that runs.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class RestoreTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

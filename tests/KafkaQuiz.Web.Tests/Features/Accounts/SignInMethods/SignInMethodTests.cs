@@ -18,6 +18,7 @@ public sealed class SignInMethodTests(SignInSite fixture) : IClassFixture<SignIn
     [Theory]
     [InlineData(true, 10)]
     [InlineData(false, 3)]
+    [Trait("Category", "Long")]
     public async Task In_random_histories_nobody_acts_as_the_other_and_the_owner_recovers_the_address(bool shareAddress, int histories)
     {
         int seed = int.Parse(Environment.GetEnvironmentVariable("KAFKAQUIZ_FUZZ_SEED") ?? "1", CultureInfo.InvariantCulture);

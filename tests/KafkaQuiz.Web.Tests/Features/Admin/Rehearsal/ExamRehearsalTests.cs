@@ -21,6 +21,7 @@ public sealed class ExamRehearsalTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public Task A_rehearsal_leaves_no_trace_in_PostgreSQL() => RehearseAsync("4", onPostgreSql: true);
 
     [Fact]

@@ -167,6 +167,7 @@ public sealed partial class BankAccessTests(ClassPeople people) : IClassFixture<
     }
 
     [Fact]
+    [Trait("Category", "Long")]
     public async Task No_address_shows_an_answered_private_question_to_anybody_outside_its_class_and_bank()
     {
         var (made, bank, assignment, attempt) = await AnsweredAsync();

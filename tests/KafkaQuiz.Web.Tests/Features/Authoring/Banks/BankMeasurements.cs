@@ -8,6 +8,7 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 
 /// <summary>Prints how long a bank of 10,000 questions takes. It asserts no duration.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class BankMeasurements(ClassPeople people, ITestOutputHelper output) : IClassFixture<ClassPeople>
 {
     private const int Questions = 10_000;

@@ -23,6 +23,7 @@ public sealed class BankStorageTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task What_is_published_on_one_node_is_served_by_another_that_had_the_version_before()
     {
         await using var nodes = await TwoNodes.StartAsync();
@@ -74,6 +75,7 @@ public sealed class BankStorageTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_move_takes_banks_and_labs_to_PostgreSQL()
     {
         await using var source = new TestSite();

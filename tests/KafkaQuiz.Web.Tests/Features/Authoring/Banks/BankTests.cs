@@ -23,6 +23,7 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 public sealed class BanksOnSqliteTests(ClassPeople people) : BankTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class BanksOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : BankTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 public abstract class BankTests(ClassPeople people)

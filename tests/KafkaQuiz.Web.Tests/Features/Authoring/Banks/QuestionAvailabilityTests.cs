@@ -16,6 +16,7 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 public sealed class QuestionAvailabilityOnSqliteTests(ClassPeople people) : QuestionAvailabilityTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class QuestionAvailabilityOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : QuestionAvailabilityTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

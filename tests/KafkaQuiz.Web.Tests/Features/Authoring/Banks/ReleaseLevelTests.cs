@@ -11,6 +11,7 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 public sealed class ReleaseLevelOnSqliteTests(ClassPeople people) : ReleaseLevelTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class ReleaseLevelOnPostgreSqlTests(ClassPeopleOnPostgreSql people)
     : ReleaseLevelTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 

@@ -22,6 +22,7 @@ namespace KafkaQuiz.Web.Tests.Features.Authoring.OwnLabs;
 public sealed class OwnLabsOnSqliteTests(ClassPeople people) : OwnLabTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class OwnLabsOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : OwnLabTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 public abstract partial class OwnLabTests(ClassPeople people)

@@ -13,6 +13,7 @@ public sealed class ClassModelTests(ClassPeople people) : IClassFixture<ClassPeo
     [InlineData(3)]
     [InlineData(4)]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task No_grade_is_lost_moved_or_shown_early_whatever_happens_to_the_roster(int seed)
     {
         var questions = people.Site.Questions.OfType<SingleChoiceQuestion>()

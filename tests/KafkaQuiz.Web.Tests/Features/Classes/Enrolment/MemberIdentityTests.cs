@@ -16,6 +16,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.Enrolment;
 public sealed class MemberIdentityOnSqliteTests(ClassPeople people) : MemberIdentityTests(people), IClassFixture<ClassPeople>;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class MemberIdentityOnPostgreSqlTests(ClassPeopleOnPostgreSql people) : MemberIdentityTests(people), IClassFixture<ClassPeopleOnPostgreSql>;
 
 /// <summary>Whose grade it is: joining, approving, merging, leaving, and the name on a certificate.</summary>

@@ -5,6 +5,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.RandomTerms;
 
 /// <summary>What the staff's overview of a class costs on PostgreSQL, counted on the wire.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class OverviewQueryTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -46,6 +46,7 @@ public sealed class RandomTermTests(TermSite host)
 
     [Theory]
     [MemberData(nameof(Seeds))]
+    [Trait("Category", "Long")]
     public async Task Every_grade_follows_from_the_work_and_the_decisions_in_force(int seed)
     {
         var term = await Term.CreateAsync(host.Site, learners: 3);

@@ -10,6 +10,7 @@ namespace KafkaQuiz.Web.Tests.Features.Completion.Skills;
 
 /// <summary>Prints the CPU time of the grid with 300 and with 3,000 learners. It asserts no duration.</summary>
 [Trait("Category", "Slow")]
+[Trait("Category", "Long")]
 public sealed class SkillGridMeasurement(ITestOutputHelper output)
 {
     private const int Rounds = 41;

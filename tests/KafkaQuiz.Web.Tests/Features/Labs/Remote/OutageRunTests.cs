@@ -25,6 +25,7 @@ public sealed class OutageRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_program_that_another_node_refuses_while_PostgreSQL_is_down_gets_no_verdict()
     {
         await using var server = await PostgreSqlServer.StartAsync(Cancel);
@@ -76,6 +77,7 @@ public sealed class OutageRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task Another_node_that_misses_two_heartbeats_or_stops_is_an_outage()
     {
         string database = await MigratedDatabases.CreateAsync();
@@ -109,6 +111,7 @@ public sealed class OutageRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_node_that_stalled_while_relaying_tells_the_one_that_runs_the_lab_and_nobody_else_can()
     {
         string database = await MigratedDatabases.CreateAsync();

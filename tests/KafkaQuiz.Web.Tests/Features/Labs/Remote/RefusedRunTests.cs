@@ -96,6 +96,7 @@ public sealed class RefusedRunTests
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_node_that_refuses_a_connection_tells_the_one_that_runs_the_lab_and_nobody_else_can()
     {
         var database = await MigratedDatabases.CreateAsync();

@@ -13,6 +13,7 @@ namespace KafkaQuiz.Web.Tests.Features.Labs.Remote;
 
 /// <summary>Clients reach a practice cluster through a node that does not run it.</summary>
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class RemoteNodesTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

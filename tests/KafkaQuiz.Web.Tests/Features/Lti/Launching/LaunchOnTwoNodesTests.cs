@@ -6,6 +6,7 @@ using KafkaQuiz.Web.Tests.Hosting;
 namespace KafkaQuiz.Web.Tests.Features.Lti.Launching;
 
 [Trait("Category", "PostgreSql")]
+[Trait("Category", "Long")]
 public sealed class LaunchOnTwoNodesTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;

@@ -56,6 +56,7 @@ public sealed class LmsTermTests
     /// <summary>One class is taught in a Canvas course and a Moodle course at once, by two nodes.</summary>
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task A_term_of_two_hundred_ends_with_equal_gradebooks_despite_outages_limits_new_keys_and_a_killed_node()
     {
         string connection = await MigratedDatabases.CreateAsync();

@@ -24,6 +24,7 @@ public sealed class PagesUnderPathTests(ClassPeopleUnderPath people) : IClassFix
 
     [Fact]
     [Trait("Category", "Slow")]
+    [Trait("Category", "Long")]
     public async Task No_address_on_any_page_leaves_the_path()
     {
         var crawl = new PageCrawl(people, FindAddressesOutsidePath);

@@ -203,6 +203,7 @@ public sealed class UnderPathTests(SiteUnderPath fixture) : IClassFixture<SiteUn
 
     [Fact]
     [Trait("Category", "PostgreSql")]
+    [Trait("Category", "Long")]
     public async Task What_another_node_serves_has_the_path_once()
     {
         await using var nodes = await TwoNodes.StartAsync(publicUrl: "http://localhost/quiz");

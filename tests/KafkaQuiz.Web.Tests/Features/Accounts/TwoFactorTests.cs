@@ -73,6 +73,24 @@ public sealed class TwoFactorTests(TestSite site) : IClassFixture<TestSite>
         Assert.False((await SignInWithAsync(email, recovery[3])).IsSignedIn());
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task Reloading_the_page_that_shows_new_codes_leaves_them_valid(int renewals)
+    {
+        var browser = site.Browser();
+        var (email, _, _) = await TurnOnAsync(browser);
+        for (int done = 0; done < renewals; done++)
+            await browser.SubmitAsync("/account/two-factor/recovery-codes", ("password", AccountSteps.Password));
+        string saved = browser.Page.QuerySelector("#recovery-codes code")!.TextContent;
+
+        await browser.SendAgainAsync();
+
+        Assert.Contains("복구 코드는 그대로입니다", browser.Text, StringComparison.Ordinal);
+        Assert.True((await SignInWithAsync(email, saved)).IsSignedIn());
+    }
+
     [Fact]
     public async Task Codes_that_release_0_5_hashed_twice_work_again_and_their_hashes_do_not()
     {

@@ -31,6 +31,9 @@ internal sealed class AuthenticatorApp(
             $"otpauth://totp/{label}?secret={key}&issuer=KafkaQuiz&digits=6&period=30", 0);
     }
 
+    /// <summary>It changes whenever the account does, so also with new codes.</summary>
+    public async Task<string?> GetRevisionAsync(HttpContext http) => (await UserAsync(http)).ConcurrencyStamp;
+
     /// <summary>What the forms must ask for before a change.</summary>
     public async Task<(bool HasPassword, bool NeedsSignIn)> GetProofAsync(HttpContext http)
     {

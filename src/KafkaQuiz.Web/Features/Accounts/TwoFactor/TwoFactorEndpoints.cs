@@ -1,10 +1,13 @@
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
+using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.TwoFactor;
 
 internal static class TwoFactorEndpoints
 {
+    public const string RevisionField = "revision";
+
     public static void Map(IEndpointRouteBuilder site)
     {
         var pages = site.MapGroup("/account/two-factor").RequireAuthorization(AccountPolicies.Account);
@@ -17,6 +20,7 @@ internal static class TwoFactorEndpoints
     private static async Task<RazorComponentResult> TurnOn(
         HttpContext http, AuthenticatorApp app, [FromForm] string? password, [FromForm] string? code, CancellationToken cancellationToken)
     {
+        if (await FindRepeatAsync(http, app) is { } repeat) return await Page(http, app, null, repeat);
         var (codes, errors) = await app.TurnOnAsync(http, password, code, cancellationToken);
         return await Page(http, app, codes, errors);
     }
@@ -28,9 +32,20 @@ internal static class TwoFactorEndpoints
     private static async Task<RazorComponentResult> RenewCodes(
         HttpContext http, AuthenticatorApp app, [FromForm] string? password, CancellationToken cancellationToken)
     {
+        if (await FindRepeatAsync(http, app) is { } repeat) return await Page(http, app, null, repeat);
         var (codes, errors) = await app.RenewCodesAsync(http, password, cancellationToken);
         return await Page(http, app, codes, errors);
     }
+
+    /// <summary>Reloading the page that shows new codes posts its form again, which must not void the codes that were just saved.</summary>
+    /// <remarks><c>TakeOnce</c> would store a quick hash of the form, and so of the password.</remarks>
+    private static async Task<FormErrors?> FindRepeatAsync(HttpContext http, AuthenticatorApp app) =>
+        http.Request.Form.TryGetValue(RevisionField, out var revision) && revision != await app.GetRevisionAsync(http)
+            ? new("", T(
+                "이미 보낸 양식이거나 그사이 계정이 바뀌어서 아무것도 바꾸지 않았습니다. 마지막으로 받은 복구 코드는 그대로입니다.",
+                "Nothing was changed: this form was sent before, or your account has changed since. "
+                + "Your latest recovery codes are as they were."))
+            : null;
 
     private static async Task<RazorComponentResult> Page(
         HttpContext http, AuthenticatorApp app, IReadOnlyList<string>? codes, FormErrors errors)
@@ -43,6 +58,7 @@ internal static class TwoFactorEndpoints
             Errors = errors,
             HasPassword = hasPassword,
             NeedsSignIn = needsSignIn,
+            Revision = await app.GetRevisionAsync(http),
         }).WithStatus(errors);
     }
 }

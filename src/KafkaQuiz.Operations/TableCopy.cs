@@ -24,11 +24,17 @@ internal sealed class TableCopy
     /// </summary>
     private static readonly string[] OfNodes = ["PracticeLeases", "PracticePieces", "WebNodes"];
 
+    /// <summary>The earlier names of columns, which the backup of an older schema must use.</summary>
+    private static readonly Dictionary<string, string> EarlierNames = new() { ["LabSessions.ExamId"] = "RetakenExamId" };
+
     private readonly ITable _table;
     private readonly IColumn[] _columns;
 
-    private TableCopy(ITable table, IEnumerable<IColumn> columns) =>
+    private TableCopy(ITable table, IEnumerable<IColumn> columns, Func<IColumn, string> nameOf)
+    {
         (_table, _columns) = (table, [.. columns.OrderBy(column => column.Name, StringComparer.Ordinal)]);
+        Names = string.Join(", ", _columns.Select(column => $"\"{nameOf(column)}\""));
+    }
 
     public string Name => _table.Name;
 
@@ -45,22 +51,25 @@ internal sealed class TableCopy
             sorted.Add(next);
         }
 
-        return [.. sorted.Select(table => new TableCopy(table, table.Columns))];
+        return [.. sorted.Select(table => new TableCopy(table, table.Columns, column => column.Name))];
     }
 
-    /// <summary>The tables of an older schema. Migrations have only added tables and columns, so today's model knows their types.</summary>
+    /// <summary>The tables of an older schema. No migration has dropped a column, so today's model knows their types.</summary>
     /// <param name="columns">The columns of that schema, as <c>Table.Column</c>.</param>
     /// <exception cref="InvalidDataException">The model no longer has one of the columns, so a copy would lose its data.</exception>
     public static List<TableCopy> ForColumns(KafkaQuizDbContext database, IReadOnlySet<string> columns)
     {
-        static string FullName(IColumn column) => $"{column.Table.Name}.{column.Name}";
+        string NameOf(IColumn column) =>
+            EarlierNames.TryGetValue($"{column.Table.Name}.{column.Name}", out string? earlier)
+            && columns.Contains($"{column.Table.Name}.{earlier}") ? earlier : column.Name;
+        string FullName(IColumn column) => $"{column.Table.Name}.{NameOf(column)}";
 
         var known = database.Model.GetRelationalModel().Tables.SelectMany(table => table.Columns).Select(FullName);
         if (columns.Except(known).FirstOrDefault() is { } unknown)
             throw new InvalidDataException($"This version cannot copy the column {unknown}. Use the version that created the database.");
 
         return Of(database)
-            .Select(copy => new TableCopy(copy._table, copy._columns.Where(column => columns.Contains(FullName(column)))))
+            .Select(copy => new TableCopy(copy._table, copy._columns.Where(column => columns.Contains(FullName(column))), NameOf))
             .Where(copy => copy._columns.Length > 0)
             .ToList();
     }
@@ -136,7 +145,7 @@ internal sealed class TableCopy
         await command.ExecuteNonQueryAsync(cancellationToken);
     }
 
-    private string Names => string.Join(", ", _columns.Select(column => $"\"{column.Name}\""));
+    private string Names { get; }
 
     /// <summary>An object that EF Core keeps in one column as a document.</summary>
     private static bool IsJson(IColumn column) => column.PropertyMappings.Count == 0;

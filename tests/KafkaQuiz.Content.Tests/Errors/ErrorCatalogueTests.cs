@@ -37,6 +37,7 @@ public sealed class ErrorCatalogueTests
     }
 
     [Fact]
+    [Trait("Category", "External")]
     public void The_text_of_every_pattern_is_in_the_named_classes_of_the_real_Kafka()
     {
         string? home = Environment.GetEnvironmentVariable("KAFKA_HOME");

@@ -9,6 +9,7 @@ namespace KafkaQuiz.EndToEnd.Durability;
 public sealed class EventKillsTests
 {
     [Fact]
+    [Trait("Category", "External")]
     public async Task Every_submission_reaches_Kafka_in_its_order_though_server_and_broker_are_killed()
     {
         var cancel = TestContext.Current.CancellationToken;

@@ -9,6 +9,7 @@ namespace KafkaQuiz.Practice.Tests.Applications;
 public sealed class KafkaMessageTests
 {
     [Fact]
+    [Trait("Category", "External")]
     public void Every_log_line_is_in_the_class_of_Kafka_that_it_names()
     {
         KafkaTool.SkipIfMissing();

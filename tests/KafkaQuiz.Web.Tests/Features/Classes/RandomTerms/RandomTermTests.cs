@@ -32,6 +32,7 @@ public sealed class RandomTermTests(TermSite host)
         ["they change only how long an attempt may take, or from where"] = ["ExtendExams", "AdmitLearners"],
         ["RandomExams has a step for each"] = ["EditSittings", "GrantRetakes", "HandInExam", "MemberTime", "UndoTimeGrant"],
         ["SittingTests checks the results that it restores"] = ["WithdrawRetakes"],
+        ["it is part of a merge, which has a step; ExamWorkTests checks what it moves"] = ["MoveLabWork"],
         ["RuledWorkTests checks the results that it recounts"] = ["AttachRules"],
         ["RetakeTests checks the results of the attempts that it sets apart"] = ["OpenRetake"],
         ["AcceptanceTests checks it, also with an undo, a regrade and a locked class"] = ["AcceptObservation"],

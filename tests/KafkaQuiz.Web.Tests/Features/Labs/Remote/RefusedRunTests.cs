@@ -135,8 +135,9 @@ public sealed class RefusedRunTests
         Assert.Null(learner.Work.Browser.Page.QuerySelector("[data-run-failed]"));
     }
 
+    /// <summary>Web connections are admitted by their real descriptors, so the limit is far above what the test process has open.</summary>
     private void AddReserve(IServiceCollection services) =>
-        services.AddSingleton(new OpenFileReserve(1000, () => _isShortOfFiles ? 900 : 0, TimeProvider.System));
+        services.AddSingleton(new OpenFileReserve(1_000_000, () => _isShortOfFiles ? 900_000 : 0, TimeProvider.System));
 
     /// <summary>Only the check of passwords sees the outage, so that the test can still read the lab's page.</summary>
     private void AddFailingCredentials(IServiceCollection services) => services.AddSingleton(provider =>

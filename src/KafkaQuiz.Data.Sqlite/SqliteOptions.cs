@@ -36,7 +36,7 @@ public static class SqliteOptions
     internal static DbContextOptionsBuilder Use(DbContextOptionsBuilder options, string file, TimeSpan maxWait) => options
         .UseSqlite(ConnectionString(file), sqlite => sqlite.MigrationsAssembly(typeof(SqliteOptions).Assembly.GetName().Name))
         .AddInterceptors(StoredText.Interceptor, DurableConnection.Instance, ContextStatementCaches.Instance, WriteMemory.Instance)
-        .AddInterceptors(new WriteTurn(maxWait, new WritePriority(file)))
+        .AddInterceptors(new WriteTurn(maxWait, new WritePriority(file), TimeProvider.System))
         .ReplaceService<IMemoryCache, QueryCache>()
         .UseIdentityStores();
 

@@ -77,6 +77,35 @@ public sealed class BlockedWriterTests(TemporaryDatabase database) : IClassFixtu
         Assert.Equal(StorageFault.Busy, SqliteFaults.Of(fault));
     }
 
+    [Theory]
+    [InlineData(0, 5)]
+    [InlineData(8, 13)]
+    [InlineData(60, 30)]
+    public async Task A_write_gives_up_five_seconds_after_the_last_commit_and_after_thirty_at_most(int commitsUntil, int givesUpAt)
+    {
+        using var other = Lock();
+        var clock = new PollingClock(second =>
+        {
+            if (second <= commitsUntil) other.Run($"""UPDATE "Roles" SET "ConcurrencyStamp" = '{Guid.NewGuid()}'; COMMIT; BEGIN IMMEDIATE""");
+        });
+
+        await Assert.ThrowsAsync<SqliteException>(() => WaitForTurnAsync(clock));
+
+        Assert.Equal(givesUpAt, clock.Seconds);
+    }
+
+    [Fact]
+    public async Task A_write_behind_twenty_seconds_of_short_writes_gets_its_turn()
+    {
+        using var other = Lock();
+        var clock = new PollingClock(second => other.Run(
+            $"""UPDATE "Roles" SET "ConcurrencyStamp" = '{Guid.NewGuid()}'; COMMIT; {(second < 20 ? "BEGIN IMMEDIATE" : "")}"""));
+
+        await WaitForTurnAsync(clock);
+
+        Assert.Equal(20, clock.Seconds);
+    }
+
     [Fact]
     public void A_write_waits_five_seconds_by_default() =>
         Assert.Equal(TimeSpan.FromSeconds(5), new SqliteEngine(database.File, database.Folder).MaxWait);
@@ -88,5 +117,26 @@ public sealed class BlockedWriterTests(TemporaryDatabase database) : IClassFixtu
         var other = SqliteBackup.Open(database.File, SqliteOpenMode.ReadWrite);
         other.Run("BEGIN IMMEDIATE");
         return other;
+    }
+
+    private async Task WaitForTurnAsync(TimeProvider clock)
+    {
+        await using var connection = SqliteBackup.Open(database.File, SqliteOpenMode.ReadWrite);
+        var turn = new WriteTurn(TimeSpan.FromSeconds(5), new WritePriority(database.File), clock);
+        await turn.TransactionStartingAsync(connection, null!, default, Token);
+    }
+
+    /// <summary>Each pause of a waiting write takes a second of this clock, in which the other writer acts.</summary>
+    private sealed class PollingClock(Action<int> duringPause) : TimeProvider
+    {
+        public int Seconds { get; private set; }
+
+        public override long GetTimestamp() => Seconds * TimestampFrequency;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            duringPause(++Seconds);
+            return base.CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
     }
 }

@@ -3,13 +3,14 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Replays.Practice;
 using KafkaQuiz.Replays.Replay;
 using KafkaQuiz.TestKit;
+using KafkaQuiz.Workbench.Tests.WorkLogs;
 
 namespace KafkaQuiz.Workbench.Tests;
 
 /// <summary>
 /// Every standard lab, replayed on practice clusters: its solution and other correct attempts are accepted, each wrong attempt is
-/// rejected for the stated tasks, and each is told something. Doing nothing
-/// earns nothing.
+/// rejected for the stated tasks, and each is told something. Doing nothing earns nothing. The same replay shows that no step of the
+/// solution is marked as harmful, and that every loss of data is.
 /// </summary>
 /// <remarks>xunit runs the tests of one class one after another. The labs are dealt out to three classes, so that their waiting overlaps.</remarks>
 public static class LabsOnPracticeClustersTests
@@ -17,36 +18,21 @@ public static class LabsOnPracticeClustersTests
     private static readonly Lazy<IReadOnlyList<LabDefinition>> labs =
         new(() => [.. ShippedCourse.Loaded.Content!.Full.LabsOfKind(LabKind.Standard).Where(lab => lab.RunsWith is null)]);
 
-    /// <summary>Wrong attempts that satisfy a task's preconditions, break its rule, or reach its result by a shortcut.</summary>
-    private static readonly (string Lab, string Attempt, string Task)[] attemptsThatAchieveNothing =
-    [
-        ("cli-roundtrip", "moved-to-the-end-and-the-partition-looked-up", "consume"),
-        ("cli-roundtrip", "begun-at-the-end-and-the-partition-guessed", "consume"),
-        ("idle-consumer", "the-standby-is-stopped", "takes-over"),
-        ("lose-a-leader", "nothing-answered", "new-leader"),
-        ("lose-a-leader", "old-leader-answered", "new-leader"),
-    ];
-
-    /// <summary>A few missing values cost at least half of the task.</summary>
-    private static readonly (string Lab, string Attempt, string Task, decimal Points)[] attemptsWithMissingValues =
-    [
-        ("idempotent-producer", "one-missing", "transfers", 1m),
-        ("clear-the-lag", "orders-missing", "every-order", 1.5m),
-    ];
-
     public static TheoryData<string> Third(int index) => [.. labs.Value.Where((_, position) => position % 3 == index).Select(lab => lab.Id)];
 
     [Trait("Category", "Slow")]
-    [Trait("Category", "Long")]
     public sealed class FirstThird
     {
+        [Fact]
+        public void Every_expected_task_belongs_to_a_lab_that_is_replayed() =>
+            Assert.Empty(ExpectedTasks.Labs.Except(labs.Value.Select(lab => lab.Id)));
+
         [Theory]
         [MemberData(nameof(Third), 0, MemberType = typeof(LabsOnPracticeClustersTests))]
         public Task Correct_attempts_pass_and_wrong_ones_fail(string id) => ReplayAsync(id);
     }
 
     [Trait("Category", "Slow")]
-    [Trait("Category", "Long")]
     public sealed class SecondThird
     {
         [Theory]
@@ -55,7 +41,6 @@ public static class LabsOnPracticeClustersTests
     }
 
     [Trait("Category", "Slow")]
-    [Trait("Category", "Long")]
     public sealed class LastThird
     {
         [Theory]
@@ -76,10 +61,8 @@ public static class LabsOnPracticeClustersTests
         DeservedScores.AssertProbesPass(lab, result);
         Assert.Empty(result.LeftOut);
         Assert.All(DeservedScores.FindErrors(result), Assert.Fail);
-        foreach (var (_, attempt, task) in attemptsThatAchieveNothing.Where(row => row.Lab == id))
-            Assert.Equal(0, GetPoints(result, attempt, task));
-        foreach (var (_, attempt, task, points) in attemptsWithMissingValues.Where(row => row.Lab == id))
-            Assert.Equal(points, GetPoints(result, attempt, task));
+        ExpectedTasks.AssertMet(result);
+        await AssertMarksAsync(lab.For(result.Seed), result);
         // Judged by more than the way that its author had in mind.
         Assert.InRange(result.Right.Count, 5, int.MaxValue);
         Assert.InRange(result.Wrong.Count, 8, int.MaxValue);
@@ -87,8 +70,13 @@ public static class LabsOnPracticeClustersTests
         Assert.All(result.Wrong, wrong => Assert.All(wrong.Verdict.Tasks.Where(task => task.State == TaskState.Open), task => Assert.True(task.Hint is not null, $"{id}/{wrong.Name}: no hint for {task.Id}")));
     }
 
-    private static decimal GetPoints(ReplayResult result, string attempt, string task) =>
-        result.Wrong.Single(wrong => wrong.Name == attempt).Verdict.Tasks.Single(graded => graded.Id == task).Points;
+    private static async Task AssertMarksAsync(Lab lab, ReplayResult result)
+    {
+        var losses = result.Wrong.Where(wrong => wrong.Verdict.LossCap is not null).ToList();
+        Assert.Empty(await MemoryLog.FindHarmAsync(lab, [.. result.SolutionSteps, result.Solution!]));
+        Assert.True(losses.Count > 0 || result.Lab != "clean-up");
+        foreach (var wrong in losses) Assert.NotEmpty(await MemoryLog.FindHarmAsync(lab, [wrong.Verdict]));
+    }
 
     private static string Seen(LabVerdict verdict) =>
         verdict.Fault is { } fault ? fault.Message.En : string.Join("; ", verdict.Tasks.Select(task => $"{task.Id} {task.State} {task.Check.Observed.En}"));

@@ -80,10 +80,10 @@ public sealed class ProgramAttemptTests
     /// <summary>In the work log, a run is harmful if it breaks a rule, and the solution's is not.</summary>
     private static async Task<List<string>> FindWrongMarksAsync(Lab lab, ReplayResult solved, ReplayResult others)
     {
-        var errors = solved.Solution is { } solution ? await ShippedStepMarkTests.FindHarmAsync(lab, [solution]) : [];
+        var errors = solved.Solution is { } solution ? await MemoryLog.FindHarmAsync(lab, [solution]) : [];
         foreach (var wrong in others.Wrong.Where(wrong => lab.Tasks.Any(task => ProgramLabs.IsViolated(wrong.Verdict, task.Id))))
         {
-            if (await ShippedStepMarkTests.FindHarmAsync(lab, [wrong.Verdict]) is []) errors.Add($"{wrong.Name} has no harmful step");
+            if (await MemoryLog.FindHarmAsync(lab, [wrong.Verdict]) is []) errors.Add($"{wrong.Name} has no harmful step");
         }
 
         return errors;

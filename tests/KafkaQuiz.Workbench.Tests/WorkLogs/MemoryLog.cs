@@ -1,3 +1,7 @@
+using KafkaQuiz.Content.Labs;
+using KafkaQuiz.Labs.Collecting;
+using KafkaQuiz.Labs.Evidence;
+using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Workbench.WorkLogs;
 
 namespace KafkaQuiz.Workbench.Tests.WorkLogs;
@@ -11,6 +15,20 @@ internal sealed class MemoryLog
     public DateTimeOffset Now { get; set; } = new(2027, 3, 2, 9, 0, 0, TimeSpan.Zero);
 
     public List<WorkStep> Steps => [.. _steps.OrderBy(entry => entry.Key).Select(entry => WorkStep.Parse(entry.Value))];
+
+    /// <summary>The harmful steps of a log in which each of these verdicts follows one step.</summary>
+    public static async Task<List<string>> FindHarmAsync(Lab lab, IEnumerable<LabVerdict> verdicts)
+    {
+        var log = new MemoryLog();
+        var evidence = ClusterConnection.Unseen(new NotGradable(NotGradableCause.NoCluster), "", log.Now);
+        foreach (var verdict in verdicts)
+        {
+            await log.AddAsync("kafka-topics.sh --alter");
+            await log.GradeAsync(new(lab, verdict with { TakenAt = log.Now }, evidence, 0) { IsHosted = true });
+        }
+
+        return [.. log.Steps.Where(step => step.Mark == StepMark.Harmful).Select(step => step.ToJson())];
+    }
 
     public async Task<T> EditAsync<T>(Func<WorkLogEditor, ValueTask<T>> edit)
     {

@@ -1,11 +1,6 @@
 using System.Globalization;
-using System.Text;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
-using KafkaQuiz.Data.Engines;
-using KafkaQuiz.Operations;
 using KafkaQuiz.Web.Tests.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace KafkaQuiz.Web.Tests.Features.Classes.EveryRoute;
 
@@ -14,7 +9,7 @@ namespace KafkaQuiz.Web.Tests.Features.Classes.EveryRoute;
 /// drops unless the step says so. <c>KAFKAQUIZ_TERM_SEEDS</c> runs more terms, in which every reader searches after every step.
 /// </summary>
 [Trait("Category", "Slow")]
-public sealed partial class EveryRouteTests : IAsyncDisposable
+public sealed class EveryRouteTests : IAsyncDisposable
 {
     /// <summary>Steps that the server accepts. One that it refuses is followed by no search.</summary>
     private const int StepsInTerm = 20;
@@ -44,72 +39,75 @@ public sealed partial class EveryRouteTests : IAsyncDisposable
     [MemberData(nameof(Seeds))]
     public async Task No_step_of_a_random_term_reveals_a_secret_or_lowers_a_result_unasked(int seed)
     {
-        string backup = Path.Combine(_site.Data, "earlier.db");
+        var readingRoutes = await ListReadingRoutesAsync();
         using var wrongRequests = _site.ExpectWrongRequests();
-        var (random, term) = (new Random(seed), new SecretTerm(_site));
-        await term.SetUpAsync();
-        var engine = _site.Services.GetRequiredService<IDatabaseEngine>();
-        await ServerBackup.SaveAsync(engine, backup, Token);
-        var search = new SecretSearch(term, (await ListRoutesAsync()).Where(route => route.Method == "GET").Select(route => route.Path));
+        var random = new Random(seed);
+        var run = new TermRun(_site);
+        await run.SetUpAsync();
+        await run.BackUpAsync();
         RouteStep[] steps = [.. RouteStep.All.SelectMany(step => Enumerable.Repeat(step, step.Weight))];
-        var findings = new Dictionary<string, string>();
 
         for (int done = 0; done < StepsInTerm;)
         {
             _site.Time.Advance(TimeSpan.FromSeconds(random.Next(120)));
-            var before = await term.ReadResultsAsync();
-            var step = random.Next(60) == 0 ? null : steps[random.Next(steps.Length)];
-            if (step is null) await ServerBackup.RestoreAsync(engine, backup, _site.Data, _site.Time.GetUtcNow(), Token);
-            int status = step is null ? 200 : await TakeAsync(term, step, random);
-            string name = step?.Route ?? "a restore";
-            TestContext.Current.TestOutputHelper!.WriteLine($"{status} {name}");
-
-            var after = await term.ReadResultsAsync();
-            if (status >= 500) findings.TryAdd($"{name} fails with {status}", name);
-            if (step is { MayLower: false } && before.Any(result => after.GetValueOrDefault(result.Key) < result.Value))
-                findings.TryAdd($"{name} lowers a result", name);
-            if (status >= 300) continue;
-
-            done++;
-            if (await term.DoesHomeworkShowExamAsync()) findings.TryAdd("homework shows the result of a withheld exam", name);
+            if (random.Next(60) == 0) await run.RestoreAsync();
+            else if (!await run.TakeAsync(steps[random.Next(steps.Length)], random)) continue;
 
             // A search takes over a second, and a leak stays until a step closes it: by default the readers take turns until the end.
-            Reader[] readers = [.. term.Learners, term.Unapproved, term.Guest, term.OtherInstructor];
-            foreach (var reader in done == StepsInTerm || AskedTerms is not null ? readers : [readers[done % readers.Length]])
-                (await search.RunAsync(reader)).ForEach(finding => findings.TryAdd(finding, name));
+            bool isEverybody = ++done == StepsInTerm || AskedTerms is not null;
+            await run.SearchAsync(isEverybody ? run.Readers : [run.Readers[done % run.Readers.Length]], readingRoutes);
         }
 
-        Assert.True(findings.Count == 0, string.Join('\n', findings.Select(finding => $"Seen after {finding.Value}: {finding.Key}")));
+        Assert.True(!run.Findings.Any(), string.Join('\n', run.Findings));
     }
 
-    /// <returns>The status of the response; 404 if the term has nothing for one of its parameters.</returns>
-    private static async Task<int> TakeAsync(SecretTerm term, RouteStep step, Random random)
+    /// <summary>A line of <c>routes.txt</c> that is always refused would test nothing.</summary>
+    [Fact]
+    public async Task Terms_that_take_all_steps_in_order_reveal_no_secret_and_have_each_accepted()
     {
-        var learner = term.Learners[random.Next(term.Learners.Count)];
-        var pools = await term.ReadPoolsAsync(learner);
-        var addresses = Addresses.Expand(step.Template, pools, step.Pools).ToList();
-        if (addresses.Count == 0 || PoolName().Matches(step.Body ?? "").Any(name => pools[name.Groups[1].Value].Count == 0)) return 404;
-
-        var browser = step.Who switch
+        // A random pick may spoil a later step, so one term is not always enough.
+        const int MaxTerms = 6;
+        var readingRoutes = await ListReadingRoutesAsync();
+        var refusals = await TakeAllStepsAsync(1, readingRoutes);
+        for (int term = 2; term <= MaxTerms && refusals.Count > 0; term++)
         {
-            "staff" => term.Staff,
-            "admin" => term.Administrator,
-            "outsider" => term.Unapproved.Browser,
-            "guest" => term.Guest.Browser,
-            _ => learner.Browser,
-        };
-        string? json = step.Body is null ? null : PoolName().Replace(step.Body, name => Pick(pools[name.Groups[1].Value]));
-        using var body = json is null ? null : new StringContent(json, Encoding.UTF8, "application/json");
-        using var response = await browser.SendAsync(new HttpMethod(step.Method), "/api/v1" + Pick(addresses), body);
-        if ((int)response.StatusCode == 400)
-            TestContext.Current.TestOutputHelper!.WriteLine(await response.Content.ReadAsStringAsync(Token));
-        return (int)response.StatusCode;
+            var next = await TakeAllStepsAsync(term, readingRoutes);
+            refusals = next.Where(refusal => refusals.ContainsKey(refusal.Key)).ToDictionary();
+        }
 
-        string Pick(List<string> values) => values[random.Next(values.Count)];
+        Assert.True(refusals.Count == 0, string.Join('\n', refusals.Select(pair => $"{pair.Key.Route} is always refused: {pair.Value}")));
     }
 
-    [GeneratedRegex(@"\$(\w+)")]
-    private static partial Regex PoolName();
+    /// <returns>The steps that should have been accepted, with the last reason why they were not.</returns>
+    private static async Task<Dictionary<RouteStep, string>> TakeAllStepsAsync(int term, List<string> readingRoutes)
+    {
+        const int Tries = 40;
+        const int TriesOfRefusedStep = 3;
+        const int StepsBetweenSearches = 20;
+        await using var site = new TestSite();
+        using var wrongRequests = site.ExpectWrongRequests();
+        var run = new TermRun(site);
+        await run.SetUpAsync();
+        Dictionary<RouteStep, string> refusals = [];
+
+        foreach (var (index, step) in RouteStep.All.Where(step => step.Weight > 0).Index())
+        {
+            site.Time.Advance(TimeSpan.FromSeconds(5));
+            var random = new Random((term * 1000) + index);
+            bool isAccepted = false;
+            for (int left = step.IsMeantToBeRefused ? TriesOfRefusedStep : Tries; left > 0 && !isAccepted; left--)
+                isAccepted = await run.TakeAsync(step, random);
+            if (!isAccepted && !step.IsMeantToBeRefused) refusals[step] = run.Refusal;
+            if (index % StepsBetweenSearches == 0)
+                await run.SearchAsync([run.Readers[index / StepsBetweenSearches % run.Readers.Length]], readingRoutes);
+        }
+
+        Assert.True(!run.Findings.Any(), string.Join('\n', run.Findings));
+        return refusals;
+    }
+
+    private async Task<List<string>> ListReadingRoutesAsync() =>
+        [.. (await ListRoutesAsync()).Where(route => route.Method == "GET").Select(route => route.Path)];
 
     private async Task<List<(string Method, string Path)>> ListRoutesAsync()
     {

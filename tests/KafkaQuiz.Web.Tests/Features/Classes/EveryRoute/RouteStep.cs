@@ -16,7 +16,10 @@ internal sealed record RouteStep(string Route, string[] Words, string? Body)
 
     public string Method => Route.Split(' ')[0];
 
-    public string Template => Route.Split(' ')[1];
+    public string Template => Pairs('=').Where(pair => pair.Value[0] == '"')
+        .Aggregate(Route.Split(' ')[1], (path, pair) => path.Replace($"{{{pair.Key}}}", pair.Value.Trim('"'), StringComparison.Ordinal));
+
+    public string Query => Words.FirstOrDefault(word => word[0] == '?', "");
 
     public string Who => Words[0];
 
@@ -24,6 +27,15 @@ internal sealed record RouteStep(string Route, string[] Words, string? Body)
 
     public int Weight => Words.Length == 0 ? 0 : Words.Contains("often") ? 5 : 1;
 
-    public Dictionary<string, string> Pools =>
-        Words.Select(word => word.Split('=')).Where(pair => pair.Length == 2).ToDictionary(pair => pair[0], pair => pair[1]);
+    public TimeSpan Pause => Words.Contains("later") ? TimeSpan.FromHours(7) : TimeSpan.Zero;
+
+    public bool IsMeantToBeRefused => Words.Contains("refused");
+
+    public Dictionary<string, string> Pools => Pairs('=');
+
+    /// <summary>The paths of the response's fields, by the pool that each becomes.</summary>
+    public Dictionary<string, string> KeptFields => Pairs('<');
+
+    private Dictionary<string, string> Pairs(char separator) =>
+        Words.Select(word => word.Split(separator)).Where(pair => pair.Length == 2).ToDictionary(pair => pair[0], pair => pair[1]);
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Attempts;
@@ -7,6 +8,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Features.Accounts.Consent;
@@ -48,6 +50,8 @@ internal sealed class SecretTerm(TestSite site)
     private Guid _homework;
     private Guid _paper;
     private Guid _draft;
+    private Guid _examAttempt;
+    private DateTimeOffset _setUpAt;
 
     public TestBrowser Staff { get; } = site.Browser();
 
@@ -90,9 +94,12 @@ internal sealed class SecretTerm(TestSite site)
             if (index > 0) continue;
 
             await practical.HandInAsync(learner);
-            foreach (var quiz in (Guid[])[_quizExam, ownHomework])
-                await room.SubmitAsync(learner, await ExamRoom.BeginAsync(learner, $"{_class.Api}/assignments/{quiz}"));
+            _examAttempt = await ExamRoom.BeginAsync(learner, $"{_class.Api}/assignments/{_quizExam}");
+            await room.SubmitAsync(learner, _examAttempt);
+            await room.SubmitAsync(learner, await ExamRoom.BeginAsync(learner, $"{_class.Api}/assignments/{ownHomework}"));
         }
+
+        _setUpAt = site.Time.GetUtcNow();
 
         static object Draw(string from) => new { draw = new[] { new { from, count = 1 } } };
     }
@@ -111,15 +118,27 @@ internal sealed class SecretTerm(TestSite site)
         return [.. Drafts, .. reader == Unapproved ? withheld.Except(_released.Intersect([DraftTitle])) : withheld, BankSteps.Secret];
     }
 
-    /// <summary>The practical exam has no word: its secret is a result, which must not turn up in the homework on its lab.</summary>
-    public async Task<bool> DoesHomeworkShowExamAsync()
+    /// <summary>The practical exam has no word: its secret is a result, which its logs and the homework on its lab would show.</summary>
+    public async Task<string?> FindExamLeakAsync()
     {
         var exam =
             await site.DatabaseAsync(database => database.Set<Assignment>().SingleOrDefaultAsync(row => row.Id == _practicalExam, Token));
         if (IsReleased(exam)) _released.Add(nameof(_practicalExam));
-        return !_released.Contains(nameof(_practicalExam)) && await site.DatabaseAsync(database =>
-            database.Set<AssignmentStanding>().AnyAsync(
-                row => row.AssignmentId == _homework && row.Earned == AssignmentStanding.Whole, Token));
+        if (_released.Contains(nameof(_practicalExam))) return null;
+
+        bool isHomeworkSolved = await site.DatabaseAsync(database => database.Set<AssignmentStanding>()
+            .AnyAsync(row => row.AssignmentId == _homework && row.Earned == AssignmentStanding.Whole, Token));
+        if (isHomeworkSolved) return "homework shows the result of a withheld exam";
+
+        var sessions = await site.DatabaseAsync(database => database.Set<LabSession>().Where(row => row.StartedAt < _setUpAt)
+            .Select(row => new { row.Id, row.LearnerId }).ToListAsync(Token));
+        foreach (var (session, owner) in sessions.Join(Learners, row => row.LearnerId, learner => learner.Id, ValueTuple.Create))
+        {
+            if (await owner.Browser.StatusAsync(HttpMethod.Get, $"/lab-sessions/{session.Id}/log") == HttpStatusCode.OK)
+                return "a learner reads the work log of a withheld exam";
+        }
+
+        return null;
     }
 
     public Task<Dictionary<(Guid Assignment, Guid Member), int>> ReadResultsAsync() => site.DatabaseAsync(async database =>
@@ -136,21 +155,32 @@ internal sealed class SecretTerm(TestSite site)
         var standings = await database.Set<AssignmentStanding>().ToListAsync(Token);
         var sessions =
             database.Set<LabSession>().Where(row => row.LearnerId == owner.Id).OrderBy(row => row.StartedAt).ThenBy(row => row.LabId);
-        var members = database.Set<ClassMember>().Where(row => row.ClassId == _class.Id && row.Role == ClassRole.Learner);
+        var learners = database.Set<ClassMember>().Where(row => row.ClassId == _class.Id && row.Role == ClassRole.Learner);
+        var members = await ListAsync(learners.OrderBy(row => row.StudentNumber).ThenBy(row => row.IsUnverified).Select(row => row.Id));
         return new Dictionary<string, List<string>>
         {
             ["class"] = [$"{_class.Id}"],
             ["assignment"] = [.. assignments.Take(8).Select(row => $"{row.Id}")],
             ["exam"] = [$"{_practicalExam}", $"{_quizExam}"],
+            ["quizExam"] = [$"{_quizExam}"],
+            ["practicalExam"] = [$"{_practicalExam}"],
+            ["paper"] = [$"{_paper}"],
             ["homework"] = [$"{_homework}"],
             ["sitting"] = [.. assignments.SelectMany(row => row.GetSittings()).Select(row => $"{row.Id}")],
             ["grant"] = [.. standings.SelectMany(row => row.GetGrants().ListStaffGrants()).Select(row => $"{row.Id}")],
-            ["member"] = await ListAsync(members.OrderBy(row => row.StudentNumber).ThenBy(row => row.AddedAt).Select(row => row.Id)),
+            ["member"] = members,
+            ["firstMember"] = [.. members.Take(1)],
+            ["secondMember"] = [.. members.Skip(1).Take(1)],
+            ["unverified"] = await ListAsync(learners.OrderByDescending(row => row.IsUnverified).Take(1).Select(row => row.Id)),
+            ["members"] = [JsonSerializer.Serialize(members)],
+            ["help"] = await ListAsync(database.Set<HelpRequest>().Select(row => row.Id)),
+            ["poll"] = await ListAsync(database.Set<LessonPoll>().Select(row => row.Id)),
+            ["examAttempt"] = [$"{_examAttempt}"],
             ["change"] = await ListAsync(database.Set<RosterChange>().OrderBy(row => row.Sequence).Select(row => row.Id)),
             ["code"] = await ListAsync(
                 database.Set<Classroom>().Where(row => row.Id == _class.Id && row.JoinCode != null).Select(row => row.JoinCode)),
             ["announcement"] = await ListAsync(database.Set<ClassAnnouncement>().Select(row => row.Id)),
-            ["message"] = await ListAsync(database.Set<ClassMailing>().Select(row => row.Id)),
+            ["message"] = await ListAsync(database.Set<ClassMessage>().Select(row => row.Id)),
             ["attempt"] = await ListAsync(
                 database.Set<Attempt>().Where(row => row.LearnerId == owner.Id).OrderBy(row => row.StartedAt).Select(row => row.Id)),
             ["session"] = await ListAsync(sessions.Where(row => row.LabId != LabSession.PlaygroundId).Select(row => row.Id)),
@@ -162,6 +192,7 @@ internal sealed class SecretTerm(TestSite site)
             ["regrade"] = await ListAsync(database.Set<RegradeRun>().Select(row => row.Id)),
             ["request"] = await ListAsync(database.Set<RegradeRequest>().Select(row => row.Id)),
             ["report"] = await ListAsync(database.Set<QuestionReportEntry>().Select(row => row.Id)),
+            ["courseReport"] = await ListAsync(database.Set<CourseQuestionReport>().Select(row => row.Id)),
             ["certificate"] = await ListAsync(database.Set<IssuedCertificate>().Select(row => row.Number)),
             ["rules"] = await ListAsync(database.Set<InstructorLab>().Where(row => row.Title == "사내 규칙").Select(row => row.Id)),
             ["noteRevision"] = await ListAsync(database.Set<BankNote>().Select(row => row.Revision)),

@@ -40,11 +40,21 @@ internal static class RestoreAdvice
 
     /// <param name="folders">Where to look.</param>
     /// <param name="database">The database's own file, which may be in one of them.</param>
-    public static FileInfo? FindNewestIntact(IEnumerable<string> folders, string? database) => folders.Distinct().SelectMany(ListFiles)
-        .Where(file => file.FullName != database && !file.Name.StartsWith("restoring-", StringComparison.Ordinal))
-        .OrderByDescending(file => file.LastWriteTimeUtc)
-        .ThenByDescending(file => file.Name, StringComparer.Ordinal)
-        .FirstOrDefault(IsIntact);
+    /// <remarks>
+    /// A restore also saves an emptied database before it replaces it. That copy is the newest, and would give an empty site.
+    /// </remarks>
+    public static FileInfo? FindNewestIntact(IEnumerable<string> folders, string? database)
+    {
+        var intact = folders.Distinct().SelectMany(ListFiles)
+            .Where(file => file.FullName != database && !file.Name.StartsWith("restoring-", StringComparison.Ordinal))
+            .OrderByDescending(file => file.LastWriteTimeUtc)
+            .ThenByDescending(file => file.Name, StringComparer.Ordinal)
+            .Where(IsIntact);
+        return intact.FirstOrDefault(HasAccounts)
+            ?? intact.FirstOrDefault(file => !file.Name.StartsWith("before-restore-", StringComparison.Ordinal));
+    }
+
+    private static bool HasAccounts(FileInfo file) => SqliteBackup.CountRows(file.FullName).Any(table => table is ("Users", > 0));
 
     private static string FormatCommand(string arguments)
     {

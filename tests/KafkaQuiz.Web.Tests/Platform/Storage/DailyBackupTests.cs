@@ -177,6 +177,39 @@ public sealed class DailyBackupTests : IDisposable
         engine.ReleaseFiles();
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_emptied_database_that_a_restore_saved_is_never_recommended(bool isBackupStillThere)
+    {
+        string backup;
+        await using (var site = CreateSite(""))
+        {
+            await site.Browser().SignUpAsync();
+            var backups = site.Services.GetRequiredService<DailyBackups>();
+            await backups.TakeAsync(Token);
+            backup = backups.List()[0].File.FullName;
+        }
+
+        var engine = ServerDatabase.Open(null, Directory.CreateDirectory(Path.Combine(_folder, "data")).FullName);
+        await EmptyAsync();
+        await ServerBackup.RestoreAsync(engine, backup, _folder, TimeProvider.System.GetUtcNow(), Token);
+        await EmptyAsync();
+        if (!isBackupStillThere) File.Delete(backup);
+
+        var refused = Record.Exception(() => EmptiedDatabase.ThrowIfFileEmptied(engine, _folder, null));
+
+        Assert.Equal(isBackupStillThere, refused is not null);
+        if (refused is not null) Assert.Contains($"restore {backup} ", refused.Message, StringComparison.Ordinal);
+
+        Task EmptyAsync()
+        {
+            engine.ReleaseFiles();
+            foreach (string file in Directory.GetFiles(Path.Combine(_folder, "data"), "kafkaquiz.db*")) File.Delete(file);
+            return File.WriteAllBytesAsync(engine.Place, [], Token);
+        }
+    }
+
     [Fact]
     public async Task A_backup_that_was_killed_is_reported_and_taken_again_within_its_hour()
     {

@@ -24,6 +24,19 @@ public sealed class ExamWorkFillTests(TemporaryDatabase database) : IClassFixtur
     }
 
     [Fact]
+    public async Task What_the_last_release_wrote_keeps_its_exam_work_and_its_published_note()
+    {
+        await using var context = await OpenInFormat27Async("format-27-exam.db.gz");
+
+        await context.Database.MigrateAsync(Token);
+
+        var exam = await context.Set<Assignment>().SingleAsync(Token);
+        var sessions = await context.Set<LabSession>().OrderBy(session => session.LabId).ToListAsync(Token);
+        Assert.Equal([("six-partitions", exam.Id), ("two-readers", (Guid?)null)], sessions.Select(row => (row.LabId, row.ExamId)));
+        Assert.Equal("운영 규칙", (await context.Set<BankNote>().SingleAsync(Token)).PublishedTitle);
+    }
+
+    [Fact]
     public async Task Homework_on_the_lab_of_an_exam_is_no_exam_work()
     {
         await using var context = await OpenInFormat27Async("format-18-exams.db.gz");

@@ -13,6 +13,10 @@ namespace KafkaQuiz.Data.Tests.Formats;
 [Trait("Category", "Slow")]
 public sealed class FormatTests(TemporaryDatabase database) : IClassFixture<TemporaryDatabase>
 {
+    /// <summary>Format 28 renames one column and adds to its values, which <see cref="ExamWorkFillTests"/> check.</summary>
+    private const string ComparedColumns =
+        """SELECT '"' || name || '"' FROM pragma_table_info(@p1) WHERE name <> 'RetakenExamId' ORDER BY cid""";
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public static TheoryData<string> Formats => [.. Directory.GetFiles(Path.Combine(AppContext.BaseDirectory, "Formats"), "*.db.gz").Select(file => Path.GetFileName(file))];
@@ -111,7 +115,7 @@ public sealed class FormatTests(TemporaryDatabase database) : IClassFixture<Temp
         return shape.Names("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB '__*' AND name NOT GLOB 'sqlite_*'").ToDictionary(
             table => table,
             table => string.Join('\n', connection.Rows(
-                $"SELECT {string.Join(", ", shape.Names("SELECT '\"' || name || '\"' FROM pragma_table_info(@p1) ORDER BY cid", table))} FROM \"{table}\"", Text)
+                $"SELECT {string.Join(", ", shape.Names(ComparedColumns, table))} FROM \"{table}\"", Text)
                 .Where(row => table != "Roles" || roles?.Split('\n').Contains(row) != false).Order(StringComparer.Ordinal)));
     }
 

@@ -86,7 +86,8 @@ public sealed class BlockedWriterTests(TemporaryDatabase database) : IClassFixtu
         using var other = Lock();
         var clock = new PollingClock(second =>
         {
-            if (second <= commitsUntil) other.Run($"""UPDATE "Roles" SET "ConcurrencyStamp" = '{Guid.NewGuid()}'; COMMIT; BEGIN IMMEDIATE""");
+            if (second <= commitsUntil)
+                other.Run($"""UPDATE "Roles" SET "ConcurrencyStamp" = '{Guid.NewGuid()}'; COMMIT; BEGIN IMMEDIATE""");
         });
 
         await Assert.ThrowsAsync<SqliteException>(() => WaitForTurnAsync(clock));

@@ -78,7 +78,7 @@ internal sealed class ReadOwnPlan(
         int? total = Gradebook.ComputeOwnTotal(seat.Class, member, works.Select(work => work.Assignment), standings, now);
         var recorded = completion?.Completion;
         var requirements = recorded is null ? completion?.Requirements : ClassCompletionRows.ListMet(OwnClassCompletion.Read(recorded));
-        var list = await ReadListAsync(seat, scope, works, cancellationToken);
+        var list = await ReadListAsync(seat, scope, works, awaitsApproval, cancellationToken);
         var facts = scope.CreateFacts(member, items, requirements ?? [], total) with
         {
             GetPosition = item => list.TakeWhile(listed => !listed.Matches(item)).Count(),
@@ -97,14 +97,14 @@ internal sealed class ReadOwnPlan(
         return new(seat, plan, works, completion) { Wait = wait, List = list, ReadNotes = read };
     }
 
-    /// <summary>The class's list, without the optional notes that the learner can no longer open.</summary>
+    /// <summary>The class's list, without the optional notes that the learner cannot open yet, or no longer can.</summary>
     private async Task<List<WorkItem>> ReadListAsync(
-        ClassSeat seat, PlanScope scope, IReadOnlyList<AssignedWork> works, CancellationToken cancellationToken)
+        ClassSeat seat, PlanScope scope, IReadOnlyList<AssignedWork> works, bool awaitsApproval, CancellationToken cancellationToken)
     {
         var list = await notes.AddOwnNotesAsync(scope.CreateList(works.Select(work => work.Assignment)), cancellationToken);
         if (!list.Exists(item => item.OwnNote is not null)) return list;
         var revoked = await notes.ListRevokedBanksAsync(seat.Class.Id, cancellationToken);
-        return list.FindAll(item => item.IsRequired || item.OwnNote is null || !revoked.Contains(item.OwnNote.BankKey));
+        return list.FindAll(item => item.IsRequired || item.OwnNote is null || !(awaitsApproval || revoked.Contains(item.OwnNote.BankKey)));
     }
 
     /// <summary>Opened labs and practice are read only where they can change the plan.</summary>

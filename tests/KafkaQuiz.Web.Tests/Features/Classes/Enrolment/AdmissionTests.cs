@@ -33,12 +33,13 @@ public sealed class AdmissionTests(ClassPeople people) : IClassFixture<ClassPeop
         string courseQuiz = await AssignAsync(new { what = "quiz:4" });
         var (student, _) = await JoinAsync("20270001");
 
-        Assert.Equal("False False False True", await ReachAsync());
+        Assert.Equal("False False False False True", await ReachAsync());
         await _class.IdentifyAllAsync();
-        Assert.Equal("True True True True", await ReachAsync());
+        Assert.Equal("True True True True True", await ReachAsync());
 
         async Task<string> ReachAsync() => string.Join(
             ' ',
+            (await student.Browser.OpenAsync(_class.Page)).QuerySelector($"a[href='/notes/{bank}/rules']") is not null,
             await OpensAsync(student, $"/notes/{bank}/rules"),
             await OpensAsync(student, $"/labs/{lab}"),
             await StartsAsync(student, ownQuiz),

@@ -63,6 +63,9 @@ public sealed record QuizPlan
     /// <summary>Whether it draws from a chapter or section, and so has a choice between public and exam-only questions.</summary>
     public bool DrawsFromCourse() => Parts.Any(part => !OwnQuestion.IsOwn(part.Scope));
 
+    /// <summary>Whether it asks any question that is hidden for its sake. What it draws from the public course is not.</summary>
+    public bool ReservesQuestions() => Picked.Count > 0 || ExamPool || GetBankReferences().Any();
+
     /// <summary>Whether it may draw the question of this full id from the exam pool.</summary>
     public bool DrawsFromExamPool(string question) =>
         ExamPool && Content.Questions.ExamPool.MayContain(question) && Parts.Any(part => part.Covers(question));

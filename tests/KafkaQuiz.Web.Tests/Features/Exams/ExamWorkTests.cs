@@ -139,11 +139,30 @@ public sealed class ExamWorkTests
         var released = await room.Instructor.SubmitAsync(page + "/release");
         await learner.Browser.OpenAsync($"/attempts/{attempt}");
 
-        Assert.Contains("시도가 남은 학습자에게는 점수만", released.QuerySelector("#confirmation")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains("시도가 남은 학습자에게는", released.QuerySelector("#confirmation")!.TextContent, StringComparison.Ordinal);
         Assert.Contains("이 과제를 다시 풀 수 있어", learner.Browser.Text, StringComparison.Ordinal);
         await room.Instructor.SubmitAsync(page + "/close");
         await learner.Browser.OpenAsync($"/attempts/{attempt}");
         Assert.Contains(BankSteps.Secret, learner.Browser.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Releasing_homework_that_draws_public_questions_hides_none_and_does_not_say_so()
+    {
+        await using var room = await OpenAsync();
+        var learner = await room.EnrolAsync();
+        var questions = new { draw = new[] { new { from = "4.3", count = 1 } } };
+        string homework = await room.AssignAsync(new { what = "questions", questions, attempts = 2, release = "by-hand" });
+        var attempt = await BeginAsync(learner, homework);
+        await room.SubmitAsync(learner, attempt);
+        string page = homework["/api/v1".Length..];
+
+        Assert.Null((await room.Instructor.OpenAsync(page)).QuerySelector("#attempts-left-warning"));
+        await room.Instructor.SubmitAsync(page + "/release");
+
+        var result = await learner.Browser.OpenAsync($"/attempts/{attempt}");
+        Assert.NotNull(result.QuerySelector(".score .points"));
+        Assert.Null(result.QuerySelector("#hidden-questions"));
     }
 
     private static async Task<TestExam> SitWithheldExamAsync(ExamRoom room, Examinee learner)

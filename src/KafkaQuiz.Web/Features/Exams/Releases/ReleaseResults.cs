@@ -18,13 +18,15 @@ namespace KafkaQuiz.Web.Features.Exams.Releases;
 internal sealed class ReleaseResults(ClassAccess access, KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
 {
     public static string AttemptsLeftWarning => T(
-        "시도가 남은 학습자에게는 점수만 보입니다. 시도를 모두 쓰거나 과제가 마감될 때까지 문제와 채점 기준을 볼 수 없고, 재채점도 요청할 수 없습니다.",
-        "Learners with attempts left see only their score. Until they have used them or the assignment closes, "
-        + "they see neither the questions nor the rubric, and cannot ask for a regrade.");
+        "시도가 남은 학습자에게는 직접 고른 문제와 비공개 문제의 결과가 총점으로만 보입니다. "
+        + "시도를 모두 쓰거나 과제가 마감될 때까지 그 문제와 채점 기준을 볼 수 없고, 재채점도 요청할 수 없습니다.",
+        "Learners with attempts left see hand-picked and private questions only as part of their score. Until they have used the attempts "
+        + "or the assignment closes, they see neither these questions nor their rubric, and cannot ask for a regrade.");
 
     /// <summary>Whether some learners who have submitted may attempt it again, so that a release hides its questions from them.</summary>
     public static bool HidesFromNextAttempts(Assignment assignment, DateTimeOffset now) =>
-        assignment is { Kind: AssignmentKind.Quiz, Attempts: > 1 } && assignment.CanBeClosed(now);
+        assignment is { Kind: AssignmentKind.Quiz, Attempts: > 1, Release: not ResultRelease.AtOnce } && assignment.CanBeClosed(now)
+        && QuizPlan.Read(assignment.Questions).ReservesQuestions();
 
     /// <summary>Sets what a quiz's release shows. Other work has no questions or keys, and ignores the level.</summary>
     public static void FillLevel(Assignment assignment, string? typed, FormErrors errors)

@@ -90,9 +90,9 @@ internal sealed class AssignmentProblems(KafkaQuizDbContext database, IDatabaseR
         if (picked == 0) return null;
         return T(
             $"이 과제가 열려 있는 동안, 직접 고른 코스 문제 {picked}개는 사이트의 모든 학습자에게 가려집니다. 연습에 나오지 않고, 이미 입력한 답은 과제가 끝난 뒤에 채점됩니다. "
-            + "시작과 마감을 실제 시험 시간에 맞추면 영향이 줄어듭니다.",
+            + "열어 두는 기간을 짧게 하면 영향이 줄어듭니다.",
             $"While this is open, every learner on the site loses access to its {Plural(picked, "hand-picked course question")}: "
-            + "practice skips them, and answers already given are graded afterwards. Open it only for the exam to keep that short.");
+            + "practice skips them, and answers already given are graded afterwards. To limit that, keep it open only as long as needed.");
     }
 
     private static bool IsMeantToBeSecret(Assignment assignment) => assignment.IsExam() || assignment.Release != ResultRelease.AtOnce;

@@ -188,7 +188,9 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
         bool isDeleted = await database.InOneTransactionAsync(
             () => InstructorLabErasure.DeleteUnusedAsync(database, lab.Id, cancellationToken), cancellationToken);
         if (isDeleted) return [];
-        return new("", T("과제로 낸 실습은 삭제할 수 없습니다.", "A lab cannot be deleted while an assignment uses it."));
+        return new("", T(
+            "과제로 낸 실습은 삭제할 수 없습니다. 실기 시험의 일부일 때도 마찬가지입니다. 학습자의 결과가 함께 사라지기 때문입니다.",
+            "A lab cannot be deleted while an assignment uses it, also as a part of an exam. Its learners would lose their results."));
     }
 
     public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken)

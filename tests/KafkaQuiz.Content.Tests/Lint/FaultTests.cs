@@ -25,6 +25,16 @@ public sealed class FaultTests
         Assert.DoesNotMatch("[가-힣]{4,}", fault.Message.En);
     }
 
+    [Theory]
+    [InlineData("{ ko: 위 모두 맞습니다., en: Each of them }")]
+    [InlineData("{ ko: 셋 다, en: All of the above }")]
+    public void All_of_the_above_is_reported_also_if_only_one_language_says_it(string text)
+    {
+        var bank = Repository.Bank(Samples.SingleChoice.Replace("text: three", $"text: {text}", StringComparison.Ordinal));
+
+        Assert.Contains(bank.Faults, fault => fault.Code == "all-of-the-above");
+    }
+
     [Fact]
     public void Faults_read_as_they_were_approved()
     {

@@ -139,7 +139,10 @@ public sealed class ExamWorkTests
         var released = await room.Instructor.SubmitAsync(page + "/release");
         await learner.Browser.OpenAsync($"/attempts/{attempt}");
 
-        Assert.Contains("시도가 남은 학습자에게는", released.QuerySelector("#confirmation")!.TextContent, StringComparison.Ordinal);
+        Assert.Contains(
+            "시도가 남은 학습자에게는 직접 고른 문제와 비공개 문제의 결과가 총점으로만",
+            released.QuerySelector("#confirmation")!.TextContent,
+            StringComparison.Ordinal);
         Assert.Contains("이 과제를 다시 풀 수 있어", learner.Browser.Text, StringComparison.Ordinal);
         await room.Instructor.SubmitAsync(page + "/close");
         await learner.Browser.OpenAsync($"/attempts/{attempt}");

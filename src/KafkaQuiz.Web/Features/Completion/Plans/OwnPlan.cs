@@ -30,7 +30,7 @@ public sealed record OwnPlan(ClassSeat Seat, LearnerPlan Plan, IReadOnlyList<Ass
     internal IReadOnlySet<string> ReadNotes { get; init; } = new HashSet<string>();
 
     /// <summary>The instructors' optional notes that she has yet to read. A required note is an item of the plan.</summary>
-    internal IEnumerable<WorkItem> UnreadNotes => Seat.Class.FinalisedAt is not null || Plan.Facts.AwaitsApproval
+    internal IEnumerable<WorkItem> UnreadNotes => Seat.Class.FinalisedAt is not null
         ? []
         : List.Where(item => item is { IsRequired: false, OwnNote: { } note } && !ReadNotes.Contains(note.Id));
 

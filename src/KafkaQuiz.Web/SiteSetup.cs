@@ -89,6 +89,7 @@ internal static class SiteSetup
 
     public static void AddSite(this WebApplicationBuilder builder, Settings settings)
     {
+        builder.Services.AddSingleton(typeof(Scoped<>));
         builder.AddHost(settings);
         builder.AddSiteFiles();
         builder.AddDatabase(settings);

@@ -35,7 +35,7 @@ return await ServeAsync(builder.BuildSite(settings), settings);
 
 static async Task<int> ServeAsync(WebApplication app, Settings settings)
 {
-    if (!await app.TryAsync(app.Services.GetRequiredService<DataFolderLock>().TakeAsync)) return StartFaults.ExitCode;
+    if (!await app.TryAsync(settings, app.Services.GetRequiredService<DataFolderLock>().TakeAsync)) return StartFaults.ExitCode;
 
     var course = app.ReadCourseAsync();
     // One core makes the database ready while the other maps what is served.
@@ -48,11 +48,11 @@ static async Task<int> ServeAsync(WebApplication app, Settings settings)
     app.UseSite(settings);
     app.WarnOfAmbiguousSitePath(settings);
     if (!app.Services.GetRequiredService<BrowserLibraries>().AreBuilt) Console.Error.WriteLine(BrowserLibraries.MissingNotice);
-    if (!await app.TryAsync(() => database)) return StartFaults.ExitCode;
+    if (!await app.TryAsync(settings, () => database)) return StartFaults.ExitCode;
     if (!app.CheckCourse(await course)) return 3;
 
     var benches = app.Services.GetRequiredService<PracticeBenches>();
-    if (!await app.TryAsync(() => app.StartAsync())) return StartFaults.ExitCode;
+    if (!await app.TryAsync(settings, () => app.StartAsync())) return StartFaults.ExitCode;
     // Running requests may take longer to finish than the five seconds that Windows allows a closed window.
     app.Lifetime.ApplicationStopping.Register(() => _ = benches.SaveAllAsync());
     await app.WaitForShutdownAsync();

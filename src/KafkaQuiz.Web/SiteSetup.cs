@@ -148,10 +148,10 @@ internal static class SiteSetup
         app.UseRequestLocalization();
         app.UseReaderZone();
         app.UseResponseBodies(settings);
-        app.UseLtiEmbedding();
+        app.UseMiddleware<AllowLmsFrames>();
         app.UseWebSockets();
         app.UseHttp2WebSockets();
-        app.UseSiteFiles();
+        app.UseMiddleware<ServeSiteFiles>();
         app.UseRouting();
         app.UseLostTime();
         app.UseAuthentication();
@@ -167,7 +167,7 @@ internal static class SiteSetup
 
         app.MapHealth();
         MapApiRoutes(app);
-        MapPages(app);
+        MapPages(app, settings);
         app.BuildEndpoints();
     }
 
@@ -202,7 +202,7 @@ internal static class SiteSetup
         api.MapStatusApi();
     }
 
-    private static void MapPages(WebApplication app)
+    private static void MapPages(WebApplication app, Settings settings)
     {
         var site = app.MapSite();
         site.LogAccess();
@@ -211,8 +211,8 @@ internal static class SiteSetup
         site.MapThemeSwitch();
         site.MapZoneSwitch();
         ApiReference.Map(site);
-        site.MapAccounts();
-        site.MapQuizPages();
+        site.MapAccounts(settings);
+        site.MapQuizPages(settings);
         site.MapLabPages();
         site.MapBankPages();
         site.MapAnalysisPages();

@@ -31,7 +31,7 @@ internal static class AccountsSetup
     public static void AddAccounts(this IServiceCollection services, Settings settings)
     {
         services.AddSingleton<RecoveryCodeHasher>().AddScoped<IUserStore<User>, AccountStore>();
-        services.AddSingleton<NormalPasswords>().AddSingleton<IPasswordHasher<User>>(provider => provider.GetRequiredService<NormalPasswords>());
+        services.AddSingleton<NormalPasswords>().AddSingletonFrom<NormalPasswords, IPasswordHasher<User>>(passwords => passwords);
         services.AddSingleton<Argon2Hashes>().AddScoped<PasswordUpgrade>();
         services.AddKeyedSingleton<RequestQueue>(PasswordQueue.ServiceKey);
         services.AddIdentityCore<User>(Configure)
@@ -94,11 +94,11 @@ internal static class AccountsSetup
         .AddScoped<ConfirmAddress>().AddScoped<ChooseClassMail>().AddSingleton<UnsubscribeLinks>()
         .AddScoped<AdministratorLink>().AddSingleton<NewAdministratorLink>().AddScoped<UserList>().AddScoped<ChangeRole>().AddScoped<CreateAccount>().AddScoped<OwnersLink>().AddScoped<EndSessions>();
 
-    public static void MapAccounts(this IEndpointRouteBuilder site)
+    public static void MapAccounts(this IEndpointRouteBuilder site, Settings settings)
     {
         SignUpEndpoints.Map(site);
         SignInEndpoints.Map(site);
-        SingleSignOnPages.Map(site);
+        if (settings.Oidc is not null) SingleSignOnPages.Map(site);
         PasswordEndpoints.Map(site);
         PasskeyEndpoints.Map(site);
         SignInMethodEndpoints.Map(site);

@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Exams.Outages;
 using KafkaQuiz.Web.Features.Exams.Releases;
 using KafkaQuiz.Web.Features.Quizzes;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 using Microsoft.EntityFrameworkCore;
 
@@ -67,25 +68,28 @@ internal sealed class OverdueAttempts(
 /// Runs <see cref="PendingReleases"/>, <see cref="OverdueAttempts"/>, <see cref="ReleasedResults"/> and <see cref="GradeDeferredAnswers"/>
 /// every minute, on one node. Whoever opens an overdue attempt, or results that were released, does not wait for it.
 /// </summary>
-internal sealed class OverdueAttemptsTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<OverdueAttemptsTimer> log)
-    : RecurringWork("overdue-attempts", AskEvery, scopes, time, log)
+internal sealed class OverdueAttemptsTimer(Scoped<OverdueAttemptsTimer.Job> jobs, TimerServices services)
+    : RecurringWork<OverdueAttemptsTimer.Job>("overdue-attempts", AskEvery, jobs, services)
 {
     private static readonly TimeSpan AskEvery = TimeSpan.FromMinutes(1);
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(Job job, CancellationToken cancellationToken)
     {
-        await services.GetRequiredService<LostTime>().EnsureGivenBackAsync();
-        var (overdue, released) = (services.GetRequiredService<OverdueAttempts>(), services.GetRequiredService<ReleasedResults>());
-        var pending = services.GetRequiredService<PendingReleases>();
+        var (lostTime, pending, overdue, released, grading, database) = job;
+        await lostTime.EnsureGivenBackAsync();
         bool isReleaseNear = await pending.AnyAsync(cancellationToken);
-        var deferred = GradeDeferredAnswers.FindWaiting(services.GetRequiredService<KafkaQuizDbContext>());
+        var deferred = GradeDeferredAnswers.FindWaiting(database);
         bool hasWork = isReleaseNear || await overdue.AnyAsync(cancellationToken) || await released.AnyAsync(cancellationToken)
             || await deferred.AnyAsync(cancellationToken);
         if (!hasWork) return;
-        if (!await services.GetRequiredService<NodeDuty>().TakeAsync(Name, AskEvery / 2, cancellationToken)) return;
+        if (!await TakeDutyAsync(Name, AskEvery / 2, cancellationToken)) return;
         if (isReleaseNear) await pending.PostponeAsync(cancellationToken);
         await overdue.SubmitAsync(cancellationToken);
         await released.TellAsync(cancellationToken);
-        await services.GetRequiredService<GradeDeferredAnswers>().HandleAllAsync(deferred, cancellationToken);
+        await grading.HandleAllAsync(deferred, cancellationToken);
     }
+
+    internal sealed record Job(
+        LostTime LostTime, PendingReleases Pending, OverdueAttempts Overdue, ReleasedResults Released, GradeDeferredAnswers Grading,
+        KafkaQuizDbContext Database);
 }

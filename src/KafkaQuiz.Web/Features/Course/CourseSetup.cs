@@ -12,9 +12,8 @@ internal static partial class CourseSetup
     public static void AddCourse(this IServiceCollection services, Settings settings)
     {
         services.AddSingleton<ContentSource>(ContentLoader.LoadForLearners);
-        services.AddSingleton(provider =>
-            provider.GetRequiredService<ContentSource>()(settings.Content, new ContentCache(CacheOf(settings))));
-        services.AddSingleton(provider => new CurrentCourse(provider.GetRequiredService<LoadedContent>().Content!));
+        services.AddSingletonFrom((ContentSource read) => read(settings.Content, new ContentCache(CacheOf(settings))));
+        services.AddSingletonFrom((LoadedContent loaded) => new CurrentCourse(loaded.Content!));
         services.AddScoped<GradeHistory>();
         services.AddScoped<ProgressReader>();
         services.AddScoped<ReadWeek>();

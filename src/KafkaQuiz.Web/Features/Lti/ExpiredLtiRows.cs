@@ -1,13 +1,14 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti;
 
 /// <summary>Deletes abandoned launches, nonces that are too old to be accepted anyway, and old diagnostics.</summary>
-internal sealed class ExpiredLtiRows(IServiceScopeFactory scopes, TimeProvider time, ILogger<ExpiredLtiRows> log)
-    : DailyWork("expired-lti-rows", scopes, time, log)
+internal sealed class ExpiredLtiRows(Scoped<KafkaQuizDbContext> jobs, TimerServices services)
+    : DailyWork<KafkaQuizDbContext>("expired-lti-rows", jobs, services)
 {
     private static readonly TimeSpan LogLifetime = TimeSpan.FromDays(30);
 
@@ -21,6 +22,6 @@ internal sealed class ExpiredLtiRows(IServiceScopeFactory scopes, TimeProvider t
         await database.Set<LtiLogEntry>().Where(entry => entry.At < loggedBefore).ExecuteDeleteAsync(cancellationToken);
     }
 
-    protected override Task WorkAsync(IServiceProvider services, CancellationToken cancellationToken) => DeleteAsync(
-        services.GetRequiredService<KafkaQuizDbContext>(), services.GetRequiredService<TimeProvider>().GetUtcNow(), cancellationToken);
+    protected override Task TurnAsync(KafkaQuizDbContext database, CancellationToken cancellationToken) =>
+        DeleteAsync(database, Time.GetUtcNow(), cancellationToken);
 }

@@ -1,20 +1,23 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Web.Platform.Host;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti;
 
 /// <summary>Records failures for the diagnostics page.</summary>
-internal sealed class LtiLog(IServiceScopeFactory scopes, TimeProvider time)
+internal sealed class LtiLog(Scoped<KafkaQuizDbContext> contexts, TimeProvider time)
 {
     /// <summary>Kept for each registration and activity, so that a flood of bad launches cannot push out a refused score.</summary>
     public const int MaxEntries = 100;
 
     /// <summary>Writes in a context of its own. Do not call it inside a transaction: on SQLite it would wait for that one.</summary>
-    public async Task WriteAsync(Guid? registrationId, LtiActivity activity, LtiProblem problem, CancellationToken cancellationToken)
+    public Task WriteAsync(Guid? registrationId, LtiActivity activity, LtiProblem problem, CancellationToken cancellationToken) =>
+        contexts.RunAsync(database => WriteAsync(database, registrationId, activity, problem, cancellationToken));
+
+    private async Task WriteAsync(
+        KafkaQuizDbContext database, Guid? registrationId, LtiActivity activity, LtiProblem problem, CancellationToken cancellationToken)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        var database = scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>();
         database.Add(new LtiLogEntry
         {
             At = time.GetUtcNow(),

@@ -7,6 +7,7 @@ using KafkaQuiz.Web.Features.Lti.Launching;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
 using KafkaQuiz.Web.Features.Lti.Registering;
 using KafkaQuiz.Web.Features.Lti.Registering.Pages;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 
 namespace KafkaQuiz.Web.Features.Lti;
@@ -16,16 +17,17 @@ internal static class LtiSetup
 {
     public static void AddLti(this IServiceCollection services)
     {
-        services.AddSingleton(provider => new PlatformHttp(PlatformHttp.CreateHandler(), provider.GetRequiredService<TimeProvider>()));
+        services.AddSingletonFrom((TimeProvider time) => new PlatformHttp(PlatformHttp.CreateHandler(), time));
         services.AddSingleton<LtiLog>().AddScoped<ToolKeys>();
         services.AddSingleton<SealedValues>().AddScoped<Nonces>().AddHostedService<ExpiredLtiRows>();
-        services.AddScoped<ManageRegistrations>().AddScoped<DynamicRegistration>().AddScoped<Diagnostics>();
+        services.AddScoped<ManageRegistrations>().AddScoped<DynamicRegistration>().AddScoped<Diagnostics>().AddScoped<RegistrationPages>();
         services.AddSingleton<PlatformKeys>().AddScoped<BeginLaunch>().AddScoped<ValidateLaunch>().AddScoped<PendingLaunches>();
         services.AddScoped<LaunchSteps>().AddScoped<LaunchRefusals>().AddScoped<LaunchAccounts>().AddScoped<LinkCourse>();
         services.AddScoped<EnrolFromLaunch>().AddScoped<RecordServices>().AddScoped<PickContent>().AddScoped<ContentPicker>();
         services.AddScoped<AssignmentOrigins>().AddScoped<IClassCopyListener, AssignmentOrigins>();
         services.AddScoped<IPersonalData, LmsDataOfUser>();
-        services.AddScoped<NewWindow>().AddPagePart<SiteLayout, NewWindowButton>().AddPagePart<PrivacyPage, LmsNotice>();
+        services.AddScoped<NewWindow>().AddSingleton<WindowTickets>();
+        services.AddPagePart<SiteLayout, NewWindowButton>().AddPagePart<PrivacyPage, LmsNotice>();
     }
 
     public static void MapLtiPages(this IEndpointRouteBuilder site)

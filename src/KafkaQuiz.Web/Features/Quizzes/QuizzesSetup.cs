@@ -16,7 +16,7 @@ internal static class QuizzesSetup
         services.AddSingleton<MarkdownHtml>();
         services.AddSingleton<ShownVariants>();
         services.AddSingleton(new ShownFigures(Path.Combine(settings.Content, "questions")));
-        if (settings.Preview) services.AddSingleton(provider => new ContentWatch(settings.Content, provider.GetRequiredService<TimeProvider>()));
+        if (settings.Preview) services.AddSingletonFrom((TimeProvider time) => new ContentWatch(settings.Content, time));
         services.AddSingleton<PublishedBankCache>();
         services.AddSingleton<KeptQuestions>();
         services.AddScoped<PublishedBanks>();
@@ -41,11 +41,11 @@ internal static class QuizzesSetup
         services.AddScoped<IPersonalData, AttemptsOfUser>();
     }
 
-    public static void MapQuizPages(this IEndpointRouteBuilder site)
+    public static void MapQuizPages(this IEndpointRouteBuilder site, Settings settings)
     {
         site.MapAttemptPages();
         MockExamPages.Map(site);
         site.MapFigures();
-        if (site.ServiceProvider.GetRequiredService<Settings>().Preview) site.MapPreview();
+        if (settings.Preview) site.MapPreview();
     }
 }

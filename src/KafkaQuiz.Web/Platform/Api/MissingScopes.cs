@@ -13,7 +13,7 @@ internal static class MissingScopes
     /// <see cref="TokenScope"/> that scope as well. A cookie has no scopes and is not limited here.
     /// </summary>
     /// <returns>Null if the call may go on.</returns>
-    public static ProblemHttpResult? Check(HttpContext http)
+    public static ProblemHttpResult? Check(HttpContext http, Settings settings)
     {
         if (http.User.Identity?.AuthenticationType != TokenAuthentication.SchemeName) return null;
 
@@ -21,10 +21,10 @@ internal static class MissingScopes
         var wanted = http.GetEndpoint()!.Metadata.GetOrderedMetadata<TokenScope>().Select(scope => scope.Name)
             .Append(reads ? TokenScope.Read : TokenScope.Write);
         var missing = wanted.Where(scope => !http.User.HasClaim(TokenAuthentication.ScopeClaim, scope)).Distinct().ToList();
-        return missing.Count == 0 ? null : ToProblem(http, missing);
+        return missing.Count == 0 ? null : ToProblem(http, settings, missing);
     }
 
-    public static ProblemHttpResult ToProblem(HttpContext http, IReadOnlyList<string> missing)
+    public static ProblemHttpResult ToProblem(HttpContext http, Settings settings, IReadOnlyList<string> missing)
     {
         const int Status = StatusCodes.Status403Forbidden;
         if (missing.Contains(TokenScope.BrowserOnly.Name))
@@ -36,7 +36,7 @@ internal static class MissingScopes
         }
 
         string names = string.Join(", ", missing);
-        string page = PublicAddress.Of(http.RequestServices.GetRequiredService<Settings>(), http.Request, "/account/tokens");
+        string page = PublicAddress.Of(settings, http.Request, "/account/tokens");
         string detail = T(
             $"이 토큰에는 {names} 권한이 없습니다. 이 권한을 포함한 토큰을 새로 만드세요: {page}",
             missing.Count == 1

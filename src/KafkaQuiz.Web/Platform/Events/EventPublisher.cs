@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Platform.Events;
@@ -12,7 +13,7 @@ namespace KafkaQuiz.Web.Platform.Events;
 /// </summary>
 internal sealed class EventPublisher(
     IEnumerable<IOutboxReader> readers,
-    IServiceScopeFactory scopes,
+    Scoped<NodeDuty> duties,
     IDatabaseReader database,
     IDurableWriter writer,
     JobFailures jobs,
@@ -94,8 +95,7 @@ internal sealed class EventPublisher(
     {
         var now = time.GetUtcNow();
         if (now < _leases.GetValueOrDefault(reader.Name)) return true;
-        await using var scope = scopes.CreateAsyncScope();
-        if (!await scope.ServiceProvider.GetRequiredService<NodeDuty>().TakeAsync(reader.Name, LeaseDuration, cancellationToken)) return false;
+        if (!await duties.RunAsync(duty => duty.TakeAsync(reader.Name, LeaseDuration, cancellationToken))) return false;
         _leases[reader.Name] = now + LeaseDuration;
         return true;
     }

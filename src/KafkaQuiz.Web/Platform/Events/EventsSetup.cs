@@ -11,8 +11,8 @@ internal static class EventsSetup
     public static void AddEvents(this IServiceCollection services, Settings settings)
     {
         foreach (var topic in KafkaTopic.FromSettings(settings))
-            services.AddSingleton<IOutboxReader>(provider => new KafkaReader(topic, settings, provider.GetRequiredService<ILogger<KafkaReader>>()));
-        services.AddSingleton(provider => new EventOutbox(provider.GetServices<IOutboxReader>().SelectMany(reader => reader.Types)));
+            services.AddSingletonFrom<ILogger<KafkaReader>, IOutboxReader>(log => new KafkaReader(topic, settings, log));
+        services.AddSingletonFrom((IEnumerable<IOutboxReader> readers) => new EventOutbox(readers.SelectMany(reader => reader.Types)));
         services.AddSingleton<LearnerEvents>().AddSingleton<ResultWriter>();
         services.AddSingleton<IResultListener>(provider =>
             new ResultEvents(provider.GetRequiredService<EventOutbox>(), provider.GetRequiredService<LearnerEvents>().TitleOf));

@@ -3,6 +3,7 @@ using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Operations;
 using KafkaQuiz.Web.Platform.Host.Keys;
+using KafkaQuiz.Web.Platform.Host.Repeats;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
@@ -21,24 +22,13 @@ internal static class DatabaseSetup
         builder.Services.AddSingleton(_ => ServerDatabase.Open(settings.Database, settings.Data));
         builder.Services.AddDbContextPool<KafkaQuizDbContext>(
             (services, options) => services.GetRequiredService<IDatabaseEngine>().Use(options).ConfigureWarnings(events => events.Ignore(Thrown)));
-        builder.Services.AddSingleton(services => services.GetRequiredService<IDatabaseEngine>().CreateWriter());
-        builder.Services.AddSingleton(services => services.GetRequiredService<IDatabaseEngine>().CreateReader());
-        builder.Services.AddScoped<ContextReader>();
+        builder.Services.AddSingletonFrom((IDatabaseEngine engine) => engine.CreateWriter());
+        builder.Services.AddSingletonFrom((IDatabaseEngine engine) => engine.CreateReader());
+        builder.Services.AddScoped<ContextReader>().AddScoped<TakenOnce>().AddSingleton<PrepareDatabase>();
         builder.Services.AddDataProtection().SetApplicationName("KafkaQuiz").PersistKeysToDatabase();
         builder.Services.ReadNewKeysAtOnce();
     }
 
-    public static async Task MigrateDatabaseAsync(this WebApplication app)
-    {
-        var settings = app.Services.GetRequiredService<Settings>();
-        OwnerOnly.CreateFolder(settings.Data);
-        var engine = app.Services.GetRequiredService<IDatabaseEngine>();
-        MovedDatabase.ThrowIfMoved(engine);
-        EmptiedDatabase.ThrowIfFileEmptied(engine, settings.BackupFolder, settings.DailyBackupFolder);
-        if (await engine.TryPrepareAsync(app.Lifetime.ApplicationStopping)) return;
-        using var scope = app.Services.CreateScope();
-        var database = scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>();
-        await EmptiedDatabase.ThrowIfServerEmptiedAsync(engine, database, settings.DailyBackupFolder, app.Lifetime.ApplicationStopping);
-        await engine.MigrateAsync(database, app.Lifetime.ApplicationStopping);
-    }
+    public static Task MigrateDatabaseAsync(this WebApplication app) =>
+        app.Services.GetRequiredService<PrepareDatabase>().HandleAsync(app.Lifetime.ApplicationStopping);
 }

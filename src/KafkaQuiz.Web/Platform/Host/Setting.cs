@@ -5,7 +5,7 @@ namespace KafkaQuiz.Web.Platform.Host;
 /// <param name="Default">As it would be written; empty: not set.</param>
 /// <param name="Ko">What it does, in Korean.</param>
 /// <param name="En">What it does, in English.</param>
-internal sealed record Setting(string Name, string Default, string Ko, string En)
+public sealed record Setting(string Name, string Default, string Ko, string En)
 {
     public string Variable { get; } = "KAFKAQUIZ_" + Name.Replace('-', '_').ToUpperInvariant();
 }

@@ -23,9 +23,8 @@ internal static class StartFaults
     }
 
     /// <returns>False if the step failed by an ordinary mistake, which was explained on the console.</returns>
-    public static async Task<bool> TryAsync(this WebApplication app, Func<Task> step)
+    public static async Task<bool> TryAsync(this WebApplication app, Settings settings, Func<Task> step)
     {
-        var settings = app.Services.GetRequiredService<Settings>();
         var state = app.Services.GetRequiredService<HostState>();
         app.Lifetime.ApplicationStarted.Register(() => state.HasStarted = true);
         try

@@ -8,7 +8,6 @@ internal static class MailSetup
     {
         if (settings.Smtp is null) services.AddSingleton<IMailTransport, MailFolder>();
         else services.AddSingleton<IMailTransport, MailServer>();
-        services.AddSingleton<SealedLetters>().AddScoped<Mailbox>().AddSingleton<MailQueue>();
-        services.AddHostedService(provider => provider.GetRequiredService<MailQueue>());
+        services.AddSingleton<SealedLetters>().AddScoped<Mailbox>().AddHostedSingleton<MailQueue>();
     }
 }

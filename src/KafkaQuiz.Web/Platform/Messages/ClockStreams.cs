@@ -26,8 +26,8 @@ internal sealed record FollowedClock(Guid Assignment, Guid Member, Func<IService
 /// stream does not touch the database, and a <c>now</c> event with the server's time shows the page that its connection works.
 /// </summary>
 internal sealed class ClockStreams(
-    ClockWatch watch, IServiceScopeFactory scopes, IOptions<JsonOptions> json, TimeProvider time, IHostApplicationLifetime lifetime)
-    : IDisposable
+    ClockWatch watch, SessionCookie sessions, IServiceScopeFactory scopes, IOptions<JsonOptions> json, TimeProvider time,
+    IHostApplicationLifetime lifetime) : IDisposable
 {
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(30);
 
@@ -73,12 +73,11 @@ internal sealed class ClockStreams(
         await _reads.WaitAsync(cancellationToken);
         try
         {
+            if (signedIn is not null && !await sessions.IsValidAsync(signedIn, cancellationToken)) return null;
+
             // Not the request's scope, which would keep its database context for the whole exam.
             await using var scope = scopes.CreateAsyncScope();
-            var services = scope.ServiceProvider;
-            if (signedIn is not null && !await services.GetRequiredService<SessionCookie>().IsValidAsync(signedIn, cancellationToken))
-                return null;
-            return await clock.ReadAsync(services, cancellationToken);
+            return await clock.ReadAsync(scope.ServiceProvider, cancellationToken);
         }
         finally
         {

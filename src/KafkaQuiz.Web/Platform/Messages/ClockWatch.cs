@@ -9,8 +9,8 @@ namespace KafkaQuiz.Web.Platform.Messages;
 /// Notices which learners' clocks have changed, whichever node changed them. A node makes one round trip for all of its listeners, and
 /// none while it has none. It does not use PostgreSQL's LISTEN, which SQLite lacks and PgBouncer's transaction mode breaks.
 /// </summary>
-internal sealed class ClockWatch(IDatabaseReader reader, IServiceScopeFactory scopes, TimeProvider time, ILogger<ClockWatch> log)
-    : RecurringWork("exam-clocks", Interval, scopes, time, log)
+internal sealed class ClockWatch(IDatabaseReader reader, TimerServices services)
+    : RecurringWork("exam-clocks", Interval, services)
 {
     public static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
@@ -33,7 +33,7 @@ internal sealed class ClockWatch(IDatabaseReader reader, IServiceScopeFactory sc
         }
     }
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(CancellationToken cancellationToken)
     {
         KeyValuePair<Guid, WatchedAssignment>[] assignments;
         lock (_gate) assignments = [.. _assignments];

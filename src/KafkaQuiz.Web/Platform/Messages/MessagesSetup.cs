@@ -1,3 +1,5 @@
+using KafkaQuiz.Web.Platform.Host;
+
 namespace KafkaQuiz.Web.Platform.Messages;
 
 /// <summary>
@@ -9,6 +11,6 @@ internal static class MessagesSetup
     {
         services.AddSingleton<OwnMessages>();
         services.AddSingleton<ClockStreams>();
-        services.AddSingleton<ClockWatch>().AddHostedService(provider => provider.GetRequiredService<ClockWatch>());
+        services.AddHostedSingleton<ClockWatch>();
     }
 }

@@ -82,10 +82,9 @@ internal sealed partial class BackupRetention(Settings settings, TimeProvider ti
 }
 
 /// <summary>Expires the safety copies on a server without daily backups. Elsewhere they go after a new backup.</summary>
-internal sealed class SafetyCopyTimer(
-    BackupRetention retention, IServiceScopeFactory scopes, TimeProvider time, ILogger<SafetyCopyTimer> log)
-    : RecurringWork("old-safety-copies", TimeSpan.FromMinutes(15), scopes, time, log)
+internal sealed class SafetyCopyTimer(BackupRetention retention, TimerServices services)
+    : RecurringWork("old-safety-copies", TimeSpan.FromMinutes(15), services)
 {
-    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) =>
+    protected override Task TurnAsync(CancellationToken cancellationToken) =>
         Task.FromResult(retention.DeleteExpired(daily: []));
 }

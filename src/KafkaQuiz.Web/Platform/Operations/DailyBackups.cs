@@ -107,18 +107,17 @@ internal sealed class DailyBackups(
 /// Takes a backup whenever the newest is a day old. A failed one is tried again after an hour, and an interrupted one at once. That
 /// happens only once an hour, because the backup itself may be what ends the process.
 /// </summary>
-internal sealed class DailyBackupTimer(DailyBackups backups, IServiceScopeFactory scopes, TimeProvider time, ILogger<DailyBackupTimer> log)
-    : RecurringWork("daily-backup", TimeSpan.FromMinutes(1), scopes, time, log)
+internal sealed class DailyBackupTimer(DailyBackups backups, TimerServices services)
+    : RecurringWork("daily-backup", TimeSpan.FromMinutes(1), services)
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromHours(1);
 
-    protected override async Task<bool> IsDueAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task<bool> IsDueAsync(CancellationToken cancellationToken)
     {
         if (!backups.IsDue) return false;
-        var duty = services.GetRequiredService<NodeDuty>();
-        return await duty.TakeAsync(Name, RetryAfter, cancellationToken)
-            || (backups.WasInterrupted && await duty.TakeAsync($"{Name}-retry", RetryAfter, cancellationToken));
+        return await TakeDutyAsync(Name, RetryAfter, cancellationToken)
+            || (backups.WasInterrupted && await TakeDutyAsync($"{Name}-retry", RetryAfter, cancellationToken));
     }
 
-    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) => backups.TakeAsync(cancellationToken);
+    protected override Task TurnAsync(CancellationToken cancellationToken) => backups.TakeAsync(cancellationToken);
 }

@@ -7,7 +7,7 @@ namespace KafkaQuiz.Web.Platform.Operations;
 /// <param name="Job">Its name, as in the log.</param>
 /// <param name="At">When it last failed.</param>
 /// <param name="Reason">The error message.</param>
-internal sealed record JobFailure(string Job, DateTimeOffset At, string Reason);
+public sealed record JobFailure(string Job, DateTimeOffset At, string Reason);
 
 /// <summary>The background jobs that are failing on this node.</summary>
 internal sealed class JobFailures(TimeProvider time)

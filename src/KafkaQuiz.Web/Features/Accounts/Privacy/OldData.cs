@@ -6,6 +6,7 @@ using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Consent;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 using Microsoft.EntityFrameworkCore;
 
@@ -79,8 +80,8 @@ internal sealed class OldData(
 }
 
 /// <summary>Runs <see cref="OldData"/> once a day, on one node.</summary>
-internal sealed class OldDataTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<OldDataTimer> log) : DailyWork("old-personal-data", scopes, time, log)
+internal sealed class OldDataTimer(Scoped<OldData> jobs, TimerServices services)
+    : DailyWork<OldData>("old-personal-data", jobs, services)
 {
-    protected override Task WorkAsync(IServiceProvider services, CancellationToken cancellationToken) =>
-        services.GetRequiredService<OldData>().EraseAsync(cancellationToken);
+    protected override Task TurnAsync(OldData job, CancellationToken cancellationToken) => job.EraseAsync(cancellationToken);
 }

@@ -54,9 +54,8 @@ internal sealed class OldMailFiles(KafkaQuizDbContext database, Settings setting
 }
 
 /// <summary>Runs <see cref="OldMailFiles"/> on every node, because each has its own folder.</summary>
-internal sealed class OldMailFileTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<OldMailFileTimer> log)
-    : RecurringWork("old-mail-files", TimeSpan.FromMinutes(15), scopes, time, log)
+internal sealed class OldMailFileTimer(Scoped<OldMailFiles> jobs, TimerServices services)
+    : RecurringWork<OldMailFiles>("old-mail-files", TimeSpan.FromMinutes(15), jobs, services)
 {
-    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) =>
-        services.GetRequiredService<OldMailFiles>().DeleteAsync(cancellationToken);
+    protected override Task TurnAsync(OldMailFiles job, CancellationToken cancellationToken) => job.DeleteAsync(cancellationToken);
 }

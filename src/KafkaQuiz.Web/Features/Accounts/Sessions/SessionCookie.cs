@@ -6,7 +6,6 @@ using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Platform.Host;
-using KafkaQuiz.Web.Platform.Host.Paths;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Identity;
@@ -21,8 +20,8 @@ namespace KafkaQuiz.Web.Features.Accounts.Sessions;
 /// </summary>
 /// <remarks>Nearly every request only reads; what the others need is taken from the request's services when they need it.</remarks>
 internal sealed class SessionCookie(
-    IDatabaseReader reader, IDurableWriter writer, IDatabaseEngine engine, TimeProvider time, IOptions<IdentityOptions> identity)
-    : CookieAuthenticationEvents
+    IDatabaseReader reader, IDurableWriter writer, IDatabaseEngine engine, Settings settings, TimeProvider time,
+    IOptions<IdentityOptions> identity) : CookieAuthenticationEvents
 {
     public const string Name = "kq.session";
     public const string SessionClaim = "session";
@@ -145,14 +144,14 @@ internal sealed class SessionCookie(
         return !claimed.TrueForAll(granted.Contains);
     }
 
-    private static Task RedirectPeople(
+    private Task RedirectPeople(
         RedirectContext<CookieAuthenticationOptions> context, int status, Func<RedirectContext<CookieAuthenticationOptions>, Task> redirect)
     {
         var request = context.Request;
         if (!request.Path.StartsWithSegments("/api") && HttpMethods.IsGet(request.Method))
         {
             // The handler has made a full URL, which lacks the site's path. A root-relative one gets it on the way out.
-            if (!GetSitePath(request).IsRoot) context.RedirectUri = SignInFor(context, request.Path + request.QueryString);
+            if (!settings.SitePath.IsRoot) context.RedirectUri = SignInFor(context, request.Path + request.QueryString);
             return redirect(context);
         }
 
@@ -171,12 +170,10 @@ internal sealed class SessionCookie(
         $"{context.Options.LoginPath}?{context.Options.ReturnUrlParameter}={Uri.EscapeDataString(page)}";
 
     // The page that holds the form; pages of this site name themselves (SecurityHeaders, Referrer-Policy).
-    private static string? PageOfForm(HttpRequest request) =>
+    private string? PageOfForm(HttpRequest request) =>
         request.GetTypedHeaders().Referer is { IsAbsoluteUri: true } from && from.Authority == request.Host.Value
-            ? GetSitePath(request).Remove(from.PathAndQuery)
+            ? settings.SitePath.Remove(from.PathAndQuery)
             : null;
-
-    private static SitePath GetSitePath(HttpRequest request) => request.HttpContext.RequestServices.GetRequiredService<Settings>().SitePath;
 
     private static KafkaQuizDbContext Database(HttpContext http) => http.RequestServices.GetRequiredService<KafkaQuizDbContext>();
 

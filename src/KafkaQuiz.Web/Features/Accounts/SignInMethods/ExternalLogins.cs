@@ -26,7 +26,8 @@ internal sealed class ExternalLogins(
     NormalPasswords passwords,
     GuestHandOver guests,
     AccountMail mail,
-    ILogger<ExternalLogins> log)
+    ILogger<ExternalLogins> log,
+    ApplyExternalProfile? applyProfile = null)
 {
     private const string PendingClaim = "external-login";
 
@@ -146,8 +147,8 @@ internal sealed class ExternalLogins(
     {
         if (!await LinkAsync(user, login, http.RequestAborted)) return false;
         // The service exists only while a provider is configured.
-        if (login.Profile is { } profile && http.RequestServices.GetService<ApplyExternalProfile>() is { } apply)
-            await apply.HandleAsync(user, profile, http.RequestAborted);
+        if (login.Profile is { } profile && applyProfile is not null)
+            await applyProfile.HandleAsync(user, profile, http.RequestAborted);
 
         if (login.LmsName is null) log.LogInformation("{User} signed in by single sign-on", user.Id);
         else log.LogInformation("{User} signed in from the LMS {Provider}", user.Id, login.Provider);

@@ -27,7 +27,7 @@ internal static class SignInEndpoints
     private static ValueTask<object?> CheckAllowanceAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
         var http = context.HttpContext;
-        if (!http.RequestServices.GetRequiredService<SignInAllowance>().IsUsedUp(http)) return next(context);
+        if (!context.Arguments.OfType<SignInAllowance>().Single().IsUsedUp(http)) return next(context);
         http.Response.Headers.RetryAfter = SignInAllowance.Window.TotalSeconds.ToString(CultureInfo.InvariantCulture);
         return new(TypedResults.StatusCode(StatusCodes.Status429TooManyRequests));
     }

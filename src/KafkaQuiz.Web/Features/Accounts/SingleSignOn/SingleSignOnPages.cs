@@ -1,5 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
+using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Platform.Host;
@@ -12,7 +13,7 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Accounts.SingleSignOn;
 
 /// <summary>The way to the provider and back. These routes exist only where a provider is set.</summary>
-internal static class SingleSignOnPages
+internal sealed class SingleSignOnPages(ExternalLogins logins, FirstExternalSignIn first, UserSessions sessions, OidcSettings oidc)
 {
     public const string StartPath = "/sign-in/sso";
 
@@ -21,12 +22,13 @@ internal static class SingleSignOnPages
 
     public static void Map(IEndpointRouteBuilder site)
     {
-        if (site.ServiceProvider.GetRequiredService<Settings>().Oidc is null) return;
         site.MapGet(StartPath, StartAsync);
-        site.MapGet(ContinuePath, ContinueAsync);
+        site.MapGet(ContinuePath, (HttpContext http, string? returnUrl, SingleSignOnPages pages) => pages.ContinueAsync(http, returnUrl));
         // No sign-up limit: a lecture hall shares one IP address, and each identity at the provider creates only one account.
-        site.MapPost("/sign-in/sso/create", CreateAsync);
-        site.MapPost("/sign-in/sso/link", LinkAsync).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
+        site.MapPost("/sign-in/sso/create", (HttpContext http, IFormCollection form, SingleSignOnPages pages) =>
+            pages.CreateAsync(http, form));
+        site.MapPost("/sign-in/sso/link", (HttpContext http, IFormCollection form, SingleSignOnPages pages) => pages.LinkAsync(http, form))
+            .RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
     }
 
     private static async Task<IResult> StartAsync(HttpContext http, string? returnUrl, ILogger<ExternalLogins> log)
@@ -54,12 +56,12 @@ internal static class SingleSignOnPages
         is InvalidOperationException or HttpRequestException or OpenIdConnectProtocolException
         or OperationCanceledException or ArgumentException;
 
-    private static Task<IResult> ContinueAsync(HttpContext http, string? returnUrl) =>
+    private Task<IResult> ContinueAsync(HttpContext http, string? returnUrl) =>
         WithUnlinkedIdentityAsync(http, returnUrl, identity => FirstPageAsync(http, identity, returnUrl, form: null, []));
 
     private static string ContinueAddress(string? returnUrl) => $"{ContinuePath}?returnUrl={Uri.EscapeDataString(returnUrl ?? "/")}";
 
-    private static Task<IResult> CreateAsync(HttpContext http, IFormCollection form, FirstExternalSignIn first)
+    private Task<IResult> CreateAsync(HttpContext http, IFormCollection form)
     {
         string? returnUrl = form["returnUrl"];
         return WithUnlinkedIdentityAsync(http, returnUrl, async identity =>
@@ -69,7 +71,7 @@ internal static class SingleSignOnPages
         });
     }
 
-    private static Task<IResult> LinkAsync(HttpContext http, IFormCollection form, ExternalLogins logins)
+    private Task<IResult> LinkAsync(HttpContext http, IFormCollection form)
     {
         string? returnUrl = form["returnUrl"];
         return WithUnlinkedIdentityAsync(http, returnUrl, async identity =>
@@ -81,7 +83,8 @@ internal static class SingleSignOnPages
     }
 
     /// <summary>Refuses whoever may not come in, signs in whoever is linked, and leaves the others to <paramref name="unlinked"/>.</summary>
-    private static async Task<IResult> WithUnlinkedIdentityAsync(HttpContext http, string? returnUrl, Func<ExternalIdentity, Task<IResult>> unlinked)
+    private async Task<IResult> WithUnlinkedIdentityAsync(
+        HttpContext http, string? returnUrl, Func<ExternalIdentity, Task<IResult>> unlinked)
     {
         if (await ExternalIdentity.FindAsync(http) is not { } identity)
         {
@@ -93,10 +96,9 @@ internal static class SingleSignOnPages
             return Refuse(message, returnUrl, StatusCodes.Status401Unauthorized);
         }
 
-        var account = await http.RequestServices.GetRequiredService<ExternalLogins>().FindAccountAsync(ExternalLogin.From(identity));
-        if (await SignOut.EndOtherUsersSessionAsync(http, account?.Id)) return new SeeOther(ContinueAddress(returnUrl));
+        var account = await logins.FindAccountAsync(ExternalLogin.From(identity));
+        if (await SignOut.EndOtherUsersSessionAsync(http, sessions, account?.Id)) return new SeeOther(ContinueAddress(returnUrl));
 
-        var oidc = http.RequestServices.GetRequiredService<OidcSettings>();
         if (!identity.IsAllowedBy(oidc))
         {
             string domains = string.Join(", ", oidc.Domains);
@@ -109,9 +111,8 @@ internal static class SingleSignOnPages
         return await TrySignInAsync(http, identity, returnUrl) ?? await unlinked(identity);
     }
 
-    private static async Task<IResult?> TrySignInAsync(HttpContext http, ExternalIdentity identity, string? returnUrl)
+    private async Task<IResult?> TrySignInAsync(HttpContext http, ExternalIdentity identity, string? returnUrl)
     {
-        var logins = http.RequestServices.GetRequiredService<ExternalLogins>();
         var login = ExternalLogin.From(identity);
         if (await logins.FindAccountAsync(login) is not { } account) return null;
         return await FinishAsync(http, await logins.SignInAsync(http, account, login), returnUrl);
@@ -128,10 +129,9 @@ internal static class SingleSignOnPages
         };
     }
 
-    private static async Task<IResult> FirstPageAsync(
+    private async Task<IResult> FirstPageAsync(
         HttpContext http, ExternalIdentity identity, string? returnUrl, IFormCollection? form, FormErrors errors)
     {
-        var first = http.RequestServices.GetRequiredService<FirstExternalSignIn>();
         return new RazorComponentResult<FirstSignInPage>(new
         {
             Offer = await first.OfferAsync(identity, returnUrl, http.RequestAborted),

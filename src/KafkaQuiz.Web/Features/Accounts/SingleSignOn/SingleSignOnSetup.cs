@@ -23,11 +23,13 @@ internal static class SingleSignOnSetup
         if (settings.Oidc is not { } oidc) return;
 
         authentication.Services.AddSingleton(oidc);
-        authentication.Services.AddScoped<ApplyExternalProfile>().AddScoped<FirstExternalSignIn>();
-        authentication.AddOpenIdConnect(Scheme, options => Configure(options, oidc, settings));
+        authentication.Services.AddScoped<ApplyExternalProfile>().AddScoped<FirstExternalSignIn>().AddScoped<SingleSignOnPages>();
+        authentication.AddOpenIdConnect(Scheme, _ => { });
+        authentication.Services.AddOptions<OpenIdConnectOptions>(Scheme)
+            .Configure<ILogger<ExternalLogins>>((options, log) => Configure(options, oidc, settings, log));
     }
 
-    private static void Configure(OpenIdConnectOptions options, OidcSettings oidc, Settings settings)
+    private static void Configure(OpenIdConnectOptions options, OidcSettings oidc, Settings settings, ILogger log)
     {
         options.Authority = oidc.Authority;
         options.ClientId = oidc.ClientId;
@@ -72,7 +74,6 @@ internal static class SingleSignOnSetup
         };
         options.Events.OnRemoteFailure = context =>
         {
-            var log = context.HttpContext.RequestServices.GetRequiredService<ILogger<ExternalLogins>>();
             log.LogWarning("Single sign-on failed: {Reason}", context.Failure?.Message.ReplaceLineEndings(" "));
             context.Response.Redirect(context.Properties?.RedirectUri ?? SingleSignOnPages.ContinuePath);
             context.HandleResponse();

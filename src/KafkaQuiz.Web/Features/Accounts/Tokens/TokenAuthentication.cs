@@ -5,6 +5,7 @@ using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Platform.Api;
+using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
@@ -16,7 +17,7 @@ namespace KafkaQuiz.Web.Features.Accounts.Tokens;
 internal sealed class TokenAuthentication(
     IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory log, UrlEncoder encoder,
     KafkaQuizDbContext database, IDatabaseEngine engine, IUserClaimsPrincipalFactory<User> claims, UserManager<User> users,
-    WithheldAccess withheld)
+    WithheldAccess withheld, Settings settings)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, log, encoder)
 {
     public const string SchemeName = "token";
@@ -78,6 +79,6 @@ internal sealed class TokenAuthentication(
     }
 
     protected override Task HandleForbiddenAsync(AuthenticationProperties properties) => _hasWithheldRole
-        ? MissingScopes.ToProblem(Context, [TokenScope.Admin]).ExecuteAsync(Context)
+        ? MissingScopes.ToProblem(Context, settings, [TokenScope.Admin]).ExecuteAsync(Context)
         : base.HandleForbiddenAsync(properties);
 }

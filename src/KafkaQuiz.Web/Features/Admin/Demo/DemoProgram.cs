@@ -62,7 +62,7 @@ internal static class DemoProgram
         services.Replace(ServiceDescriptor.Singleton<TimeProvider>(clock));
         services.Replace(ServiceDescriptor.Singleton(_ => new PlatformHttp(new OfflineHandler(), clock)));
         services.AddSingleton<IStartupFilter, LocalRequestFilter>();
-        services.AddSingleton(provider => new Timeline(provider.GetRequiredService<IServiceScopeFactory>(), clock, language));
+        services.AddSingletonFrom((IServiceScopeFactory scopes) => new Timeline(scopes, clock, language));
         services.AddSingleton<DemoEntries>().AddHostedService<DemoService>();
         services.AddPagePart<SiteLayout, DemoBanner>().AddPagePart<VisitorHome, DemoRoles>();
 

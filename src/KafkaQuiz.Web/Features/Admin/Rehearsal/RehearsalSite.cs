@@ -30,13 +30,14 @@ internal sealed class RehearsalSite : IAsyncDisposable
 
     private RehearsalSite(IServiceProvider real, string folder)
     {
-        _settings = DefaultSettings(real.GetRequiredService<Settings>().Content, folder);
+        var realSettings = real.GetRequiredService<Settings>();
+        _settings = DefaultSettings(realSettings.Content, folder);
         var builder = SiteSetup.CreateIsolatedBuilder();
         builder.AddSite(_settings);
         builder.WebHost.ConfigureKestrel(kestrel => kestrel.ListenUnixSocket(SocketFile));
         Isolate(builder);
         ShareCaches(builder.Services, real);
-        if (real.GetRequiredService<Settings>().Database.Length > 0) WaitForStatements(builder.Services);
+        if (realSettings.Database.Length > 0) WaitForStatements(builder.Services);
         builder.Services.Configure<PasswordHasherOptions>(options => options.IterationCount = 1);
         builder.Services.Configure<Accounts.Passwords.Argon2Options>(Accounts.Passwords.Argon2Options.UseMinimum);
         _app = builder.Build();
@@ -100,16 +101,15 @@ internal sealed class RehearsalSite : IAsyncDisposable
     /// <summary>These hold only immutable content, so the real exam finds its questions computed and rendered.</summary>
     private static void ShareCaches(IServiceCollection services, IServiceProvider real)
     {
-        services.Replace(ServiceDescriptor.Singleton(real.GetRequiredService<LoadedContent>()));
-        services.Replace(ServiceDescriptor.Singleton(real.GetRequiredService<ShownVariants>()));
-        services.Replace(ServiceDescriptor.Singleton(real.GetRequiredService<MarkdownHtml>()));
+        foreach (var cache in new[] { typeof(LoadedContent), typeof(ShownVariants), typeof(MarkdownHtml) })
+            services.Replace(ServiceDescriptor.Singleton(cache, real.GetRequiredService(cache)));
     }
 
     private static void WaitForStatements(IServiceCollection services)
     {
         services.AddSingleton<YieldingDatabase>();
-        services.Replace(ServiceDescriptor.Singleton<IDatabaseReader>(provider => provider.GetRequiredService<YieldingDatabase>()));
-        services.Replace(ServiceDescriptor.Singleton<IDurableWriter>(provider => provider.GetRequiredService<YieldingDatabase>()));
+        services.RemoveAll<IDatabaseReader>().AddSingletonFrom<YieldingDatabase, IDatabaseReader>(database => database);
+        services.RemoveAll<IDurableWriter>().AddSingletonFrom<YieldingDatabase, IDurableWriter>(database => database);
     }
 
     private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)

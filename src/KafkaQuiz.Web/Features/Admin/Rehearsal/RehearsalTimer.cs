@@ -1,21 +1,20 @@
 using KafkaQuiz.Data;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Admin.Rehearsal;
 
 /// <summary>Rehearses when a large exam is about to start. Compiled code stays, so once in the life of a process is enough.</summary>
-internal sealed partial class RehearsalTimer(
-    ExamRehearsal rehearsal, IServiceScopeFactory scopes, TimeProvider time, ILogger<RehearsalTimer> log)
-    : RecurringWork("exam-rehearsal", TimeSpan.FromSeconds(15), scopes, time, log)
+internal sealed partial class RehearsalTimer(ExamRehearsal rehearsal, Scoped<KafkaQuizDbContext> contexts, TimerServices services)
+    : RecurringWork("exam-rehearsal", TimeSpan.FromSeconds(15), services)
 {
-    private readonly ILogger _log = log;
     private bool _hasTried;
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(CancellationToken cancellationToken)
     {
         if (_hasTried) return;
-        var database = services.GetRequiredService<KafkaQuizDbContext>();
-        if (await UpcomingExams.FindAsync(database, Time.GetUtcNow(), cancellationToken) is not { } exam) return;
+        var upcoming = await contexts.RunAsync(database => UpcomingExams.FindAsync(database, Time.GetUtcNow(), cancellationToken));
+        if (upcoming is not { } exam) return;
 
         // A failure is not retried: the exam works without a rehearsal, and every try costs CPU time.
         _hasTried = true;
@@ -24,11 +23,11 @@ internal sealed partial class RehearsalTimer(
         {
             await rehearsal.RunAsync(exam.Scope, ExamRehearsal.UsualLearners, cancellationToken);
             double seconds = Time.GetElapsedTime(startedAt).TotalSeconds;
-            LogDone(_log, seconds);
+            LogDone(Log, seconds);
         }
         catch (Exception fault) when (fault is not OutOfMemoryException && !cancellationToken.IsCancellationRequested)
         {
-            LogFailed(_log, fault.Message);
+            LogFailed(Log, fault.Message);
         }
     }
 

@@ -7,7 +7,7 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Admin.Status;
 
 /// <summary>One step in setting up a site. It is done on a page (<c>Link</c>), or with settings of the server (<c>Variables</c>).</summary>
-internal sealed record SetupStep(bool IsDone, string Title, string Why, string? Link, params Setting[] Variables);
+public sealed record SetupStep(bool IsDone, string Title, string Why, string? Link, params Setting[] Variables);
 
 /// <summary>What a new site still needs. Each step follows from the site's state, so nobody has to tick it off.</summary>
 internal sealed class ReadSetupSteps(KafkaQuizDbContext database, Settings settings)

@@ -5,7 +5,7 @@ namespace KafkaQuiz.Web.Features.Admin.Status;
 /// <summary>How much of a resource is in use.</summary>
 /// <param name="Used">The amount in use.</param>
 /// <param name="Limit">The most that there is, or that is allowed.</param>
-internal sealed record ResourceUse(long Used, long Limit)
+public sealed record ResourceUse(long Used, long Limit)
 {
     internal bool IsKnown => Limit > 0;
 
@@ -20,10 +20,10 @@ internal sealed record ResourceUse(long Used, long Limit)
 /// <param name="Title">Title of the assignment.</param>
 /// <param name="Learners">How many are sitting it now; for a coming exam, how many are enrolled in the class.</param>
 /// <param name="At">When the last running attempt ends; for a coming exam, when it opens.</param>
-internal sealed record ExamActivity(Guid ClassId, string ClassName, string Title, int Learners, DateTimeOffset At);
+public sealed record ExamActivity(Guid ClassId, string ClassName, string Title, int Learners, DateTimeOffset At);
 
 /// <summary>The state of the site. Disk, memory, labs, jobs and backups are those of the node that answers.</summary>
-internal sealed record SiteStatus
+public sealed record SiteStatus
 {
     /// <summary>The version of KafkaQuiz.</summary>
     public required string Version { get; init; }

@@ -5,14 +5,14 @@ using KafkaQuiz.Web.Platform.Operations;
 namespace KafkaQuiz.Web.Features.Admin.Status;
 
 /// <summary>Publishes the figures of the status page as gauges. A timer reads them, because a gauge's callback cannot wait.</summary>
-internal sealed class StatusMetrics : RecurringWork
+internal sealed class StatusMetrics : RecurringWork<ReadStatus>
 {
     public const string MeterName = "KafkaQuiz.Status";
 
     private volatile SiteStatus? _latest;
 
-    public StatusMetrics(IMeterFactory meters, IServiceScopeFactory scopes, TimeProvider time, ILogger<StatusMetrics> log)
-        : base("status-metrics", TimeSpan.FromSeconds(30), scopes, time, log)
+    public StatusMetrics(IMeterFactory meters, Scoped<ReadStatus> jobs, TimerServices services)
+        : base("status-metrics", TimeSpan.FromSeconds(30), jobs, services)
     {
         var meter = meters.Create(MeterName, ProductVersion.Text);
         AddGauge("problems", "{problem}", status => status.Problems.Count);
@@ -35,11 +35,11 @@ internal sealed class StatusMetrics : RecurringWork
             meter.CreateObservableGauge("kafkaquiz." + name, () => Observe(read), unit);
     }
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(ReadStatus job, CancellationToken cancellationToken)
     {
         try
         {
-            _latest = await services.GetRequiredService<ReadStatus>().HandleAsync(cancellationToken);
+            _latest = await job.HandleAsync(cancellationToken);
         }
         catch
         {

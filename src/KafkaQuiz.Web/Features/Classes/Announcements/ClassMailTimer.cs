@@ -1,18 +1,22 @@
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
 
 /// <summary>Runs <see cref="RemindOfDue"/> and what <see cref="AnnouncementMails"/> has left every few minutes, on one node.</summary>
-internal sealed class ClassMailTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<ClassMailTimer> log) : RecurringWork("class-mail", AskEvery, scopes, time, log)
+internal sealed class ClassMailTimer(Scoped<ClassMailTimer.Job> jobs, TimerServices services)
+    : RecurringWork<ClassMailTimer.Job>("class-mail", AskEvery, jobs, services)
 {
     private static readonly TimeSpan AskEvery = TimeSpan.FromMinutes(5);
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(Job job, CancellationToken cancellationToken)
     {
-        var (announcements, reminders) = (services.GetRequiredService<AnnouncementMails>(), services.GetRequiredService<RemindOfDue>());
+        var (announcements, reminders) = job;
         if (!await announcements.AnyAsync(cancellationToken) && !await reminders.AnyAsync(cancellationToken)) return;
-        if (!await services.GetRequiredService<NodeDuty>().TakeAsync(Name, AskEvery / 2, cancellationToken)) return;
+        if (!await TakeDutyAsync(Name, AskEvery / 2, cancellationToken)) return;
         await announcements.WriteRestAsync(cancellationToken);
         await reminders.HandleAsync(cancellationToken);
     }
+
+    internal sealed record Job(AnnouncementMails Announcements, RemindOfDue Reminders);
 }

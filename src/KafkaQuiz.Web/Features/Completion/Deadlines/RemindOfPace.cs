@@ -168,16 +168,14 @@ internal sealed class RemindOfPace(
 }
 
 /// <summary>Runs <see cref="RemindOfPace"/> every hour, on one node.</summary>
-internal sealed class PaceReminderTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<PaceReminderTimer> log)
-    : RecurringWork("pace-reminders", Interval, scopes, time, log)
+internal sealed class PaceReminderTimer(Scoped<RemindOfPace> jobs, TimerServices services)
+    : RecurringWork<RemindOfPace>("pace-reminders", Interval, jobs, services)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(RemindOfPace job, CancellationToken cancellationToken)
     {
-        var reminders = services.GetRequiredService<RemindOfPace>();
-        if (!await reminders.AnyAsync(cancellationToken)) return;
-        if (await services.GetRequiredService<NodeDuty>().TakeAsync(Name, Interval / 2, cancellationToken))
-            await reminders.HandleAsync(cancellationToken);
+        if (await job.AnyAsync(cancellationToken) && await TakeDutyAsync(Name, Interval / 2, cancellationToken))
+            await job.HandleAsync(cancellationToken);
     }
 }

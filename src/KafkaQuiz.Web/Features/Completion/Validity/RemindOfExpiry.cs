@@ -93,9 +93,8 @@ internal sealed class RemindOfExpiry(KafkaQuizDbContext database, ClassMail mail
 }
 
 /// <summary>Runs <see cref="RemindOfExpiry"/> every hour.</summary>
-internal sealed class ExpiryReminderTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<ExpiryReminderTimer> log)
-    : RecurringWork("expiry-reminders", TimeSpan.FromHours(1), scopes, time, log)
+internal sealed class ExpiryReminderTimer(Scoped<RemindOfExpiry> jobs, TimerServices services)
+    : RecurringWork<RemindOfExpiry>("expiry-reminders", TimeSpan.FromHours(1), jobs, services)
 {
-    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) =>
-        services.GetRequiredService<RemindOfExpiry>().HandleAsync(cancellationToken);
+    protected override Task TurnAsync(RemindOfExpiry job, CancellationToken cancellationToken) => job.HandleAsync(cancellationToken);
 }

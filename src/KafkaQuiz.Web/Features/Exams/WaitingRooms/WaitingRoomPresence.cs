@@ -6,9 +6,8 @@ using KafkaQuiz.Web.Platform.Operations;
 namespace KafkaQuiz.Web.Features.Exams.WaitingRooms;
 
 /// <summary>Collects who is in a waiting room on this node, and stores them all in one write for the live view on any node.</summary>
-internal sealed class WaitingRoomPresence(
-    IDurableWriter writer, IServiceScopeFactory scopes, TimeProvider time, ILogger<WaitingRoomPresence> log)
-    : RecurringWork("waiting-rooms", TimeSpan.FromSeconds(2), scopes, time, log)
+internal sealed class WaitingRoomPresence(IDurableWriter writer, TimerServices services)
+    : RecurringWork("waiting-rooms", TimeSpan.FromSeconds(2), services)
 {
     /// <summary>It outlasts one missed heartbeat.</summary>
     public static readonly TimeSpan Lease = 2.5 * ClockStreams.Heartbeat;
@@ -28,7 +27,7 @@ internal sealed class WaitingRoomPresence(
     /// <summary>A connected page replaces that with a short lease, so a learner who leaves soon disappears from the live view.</summary>
     public void Renew(Guid assignment, Guid member) => Set(assignment, member, Time.GetUtcNow() + Lease);
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(CancellationToken cancellationToken)
     {
         var now = Time.GetUtcNow();
         if (TakePending() is { } leases)

@@ -2,6 +2,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Data.Writing;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 using Microsoft.EntityFrameworkCore;
 
@@ -29,15 +30,14 @@ internal sealed class CountMemories(KafkaQuizDbContext database, IDatabaseReader
 }
 
 /// <summary>Runs <see cref="CountMemories"/> every minute, on one node.</summary>
-internal sealed class CountMemoriesTimer(IServiceScopeFactory scopes, TimeProvider time, ILogger<CountMemoriesTimer> log)
-    : RecurringWork("count-memories", AskEvery, scopes, time, log)
+internal sealed class CountMemoriesTimer(Scoped<CountMemories> jobs, TimerServices services)
+    : RecurringWork<CountMemories>("count-memories", AskEvery, jobs, services)
 {
     private static readonly TimeSpan AskEvery = TimeSpan.FromMinutes(1);
 
-    protected override async Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken)
+    protected override async Task TurnAsync(CountMemories job, CancellationToken cancellationToken)
     {
-        var memories = services.GetRequiredService<CountMemories>();
-        if (await memories.AnyAsync(cancellationToken) && await services.GetRequiredService<NodeDuty>().TakeAsync(Name, AskEvery / 2, cancellationToken))
-            await memories.RunAsync(cancellationToken);
+        if (await job.AnyAsync(cancellationToken) && await TakeDutyAsync(Name, AskEvery / 2, cancellationToken))
+            await job.RunAsync(cancellationToken);
     }
 }

@@ -2,6 +2,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 using Microsoft.EntityFrameworkCore;
 
@@ -12,17 +13,16 @@ namespace KafkaQuiz.Web.Features.Labs.Practice;
 /// neither visited nor work for an open assignment.
 /// </summary>
 internal sealed class ForgottenBenches(
-    IServiceScopeFactory scopes, PracticeBenches benches, IKeptBenches kept, IDatabaseReader reader, TimeProvider time,
-    ILogger<ForgottenBenches> log)
-    : RecurringWork("forgotten-benches", Every, scopes, time, log)
+    PracticeBenches benches, IKeptBenches kept, IDatabaseReader reader, Scoped<KafkaQuizDbContext> jobs, TimerServices services)
+    : RecurringWork<KafkaQuizDbContext>("forgotten-benches", Every, jobs, services)
 {
     /// <summary>How long one is kept asleep.</summary>
     public static readonly TimeSpan Kept = TimeSpan.FromDays(30);
 
     private static readonly TimeSpan Every = TimeSpan.FromHours(1);
 
-    protected override Task TurnAsync(IServiceProvider services, CancellationToken cancellationToken) =>
-        DeleteAsync(services.GetRequiredService<KafkaQuizDbContext>(), cancellationToken);
+    protected override Task TurnAsync(KafkaQuizDbContext database, CancellationToken cancellationToken) =>
+        DeleteAsync(database, cancellationToken);
 
     public async Task DeleteAsync(KafkaQuizDbContext database, CancellationToken cancellationToken)
     {

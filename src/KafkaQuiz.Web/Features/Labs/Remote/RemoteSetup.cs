@@ -17,8 +17,7 @@ internal static class RemoteSetup
         services.AddSingleton<SessionHosts>();
         services.AddSingleton<RemoteConnections>();
         services.AddSingleton<DescribeConnection>();
-        services.AddSingleton<GatewayService>();
-        services.AddHostedService(provider => provider.GetRequiredService<GatewayService>());
+        services.AddHostedSingleton<GatewayService>();
     }
 
     /// <summary>The password can change the cluster, so a token that may only read does not get it.</summary>

@@ -15,17 +15,17 @@ internal static class BrowserCookie
     public static string? Find(HttpContext http) => http.Request.Cookies[Name] is { Length: > 0 } value ? Hash(value) : null;
 
     /// <summary>The same, with a new value where there is none. An existing one stays, since launches may run in several tabs.</summary>
-    public static string FindOrCreate(HttpContext http)
+    public static string FindOrCreate(HttpContext http, Settings settings)
     {
         if (Find(http) is { } existing) return existing;
         string value = Secret.Create();
-        Write(http, value);
+        Write(http, settings, value);
         return Hash(value);
     }
 
-    public static void Write(HttpContext http, string value)
+    public static void Write(HttpContext http, Settings settings, string value)
     {
-        bool isSecure = http.Request.IsHttps || http.RequestServices.GetRequiredService<Settings>().PublicUrl?.Scheme == Uri.UriSchemeHttps;
+        bool isSecure = http.Request.IsHttps || settings.PublicUrl?.Scheme == Uri.UriSchemeHttps;
         // The LMS posts the token from another site, and browsers accept SameSite=None with Secure only.
         var sameSite = isSecure ? SameSiteMode.None : SameSiteMode.Unspecified;
         http.Response.Cookies.Append(Name, value, new() { HttpOnly = true, IsEssential = true, Secure = isSecure, SameSite = sameSite });

@@ -1,6 +1,4 @@
 using KafkaQuiz.Data.Lti;
-using KafkaQuiz.Data.Reading;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.Extensions.Primitives;
 using SetCookieHeaderValue = Microsoft.Net.Http.Headers.SetCookieHeaderValue;
 
@@ -17,20 +15,15 @@ internal static class EmbeddedRequests
     private const string PartitionCookie = "kq.partitioned";
     private const string Partitioned = "Partitioned";
 
-    public static void UseLtiEmbedding(this IApplicationBuilder app) => app.Use(async (http, next) =>
+    /// <summary>Keeps the response's cookies in the frame's partition, if the request came from one.</summary>
+    public static void KeepPartition(this HttpContext http)
     {
         if (http.Request.Cookies.ContainsKey(PartitionCookie) && Destination(http) != "document") PartitionCookies(http);
-        if (http.IsInFrame()
-            && !http.Request.Path.StartsWithSegments("/admin")
-            && Guid.TryParse(http.Request.Cookies[RegistrationCookie], out var id))
-        {
-            var registration = await http.RequestServices.GetRequiredService<IDatabaseReader>()
-                .ReadLatestAsync(state => LaunchStatements.FindRegistrationAsync(state, id), http.RequestAborted);
-            if (registration is { DisabledAt: null }) http.AllowedOrigins().FrameAncestors = registration.Sites();
-        }
+    }
 
-        await next(http);
-    });
+    /// <summary>The registration of the LMS that launched this frame; null outside such a frame.</summary>
+    public static Guid? FindEmbeddingLms(this HttpContext http) =>
+        http.IsInFrame() && Guid.TryParse(http.Request.Cookies[RegistrationCookie], out var id) ? id : null;
 
     /// <summary>Whether the browser says that it loads this page into a frame.</summary>
     public static bool IsInFrame(this HttpContext http) => Destination(http) is "iframe" or "frame";

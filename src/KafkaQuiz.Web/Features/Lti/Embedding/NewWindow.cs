@@ -1,6 +1,7 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Authentication;
@@ -11,12 +12,9 @@ namespace KafkaQuiz.Web.Features.Lti.Embedding;
 
 /// <summary>Carries a sign-in from a frame into a window of its own, which does not see the frame's partitioned cookies.</summary>
 internal sealed class NewWindow(
-    KafkaQuizDbContext database, SignInManager<User> signIn, SealedValues sealedValues, Nonces nonces, TimeProvider time)
+    KafkaQuizDbContext database, SignInManager<User> signIn, UserSessions sessions, WindowTickets tickets, Nonces nonces, Settings settings)
 {
     public const string Path = "/lti/window";
-
-    /// <summary>A lab page may stay open for hours before its button is pressed.</summary>
-    private static readonly TimeSpan Lifetime = TimeSpan.FromHours(4);
 
     private static readonly object HiddenKey = new();
 
@@ -27,13 +25,6 @@ internal sealed class NewWindow(
     public static void HideButton(HttpContext http) => http.Items[HiddenKey] = true;
 
     public static bool IsOffered(HttpContext http) => http.IsEmbedded() && !http.Items.ContainsKey(HiddenKey);
-
-    public string CreateTicket(HttpContext http) => sealedValues.Seal(new WindowTicket(
-        Secret.Create(),
-        time.GetUtcNow() + Lifetime,
-        http.User.FindSessionId(),
-        http.User.FindFirst(signIn.Options.ClaimsIdentity.SecurityStampClaimType)?.Value,
-        http.Request.Cookies[BrowserCookie.Name]));
 
     private static async Task<IResult> OpenAsync(HttpContext http, IFormCollection form, NewWindow window)
     {
@@ -47,16 +38,16 @@ internal sealed class NewWindow(
     private async Task RedeemAsync(HttpContext http, string? text)
     {
         var cancellationToken = http.RequestAborted;
-        if (sealedValues.Open<WindowTicket>(text) is not { } ticket || ticket.ExpiresAt < time.GetUtcNow()) return;
+        if (tickets.Open(text) is not { } ticket) return;
         if (!await nonces.UseAsync(ticket.Id, ticket.ExpiresAt, cancellationToken)) return;
-        if (ticket.Browser is not null) BrowserCookie.Write(http, ticket.Browser);
+        if (ticket.Browser is not null) BrowserCookie.Write(http, settings, ticket.Browser);
 
         var framed = await database.Set<UserSession>().AsNoTracking()
             .SingleOrDefaultAsync(session => session.Id == ticket.Session && session.EndedAt == null, cancellationToken);
         if (framed is null)
         {
             // The person in the frame has no account yet, and this window may still be signed in as the previous one.
-            await SignOut.EndOtherUsersSessionAsync(http, arriving: null);
+            await SignOut.EndOtherUsersSessionAsync(http, sessions, arriving: null);
             return;
         }
 
@@ -81,6 +72,4 @@ internal sealed class NewWindow(
                 .SetProperty(session => session.FrameSessionId, framed.Id),
             cancellationToken);
     }
-
-    private sealed record WindowTicket(string Id, DateTimeOffset ExpiresAt, Guid? Session, string? SecurityStamp, string? Browser);
 }

@@ -3,6 +3,7 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Platform.Events;
+using KafkaQuiz.Web.Platform.Host;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Grades;
@@ -11,7 +12,7 @@ namespace KafkaQuiz.Web.Features.Lti.Grades;
 /// The outbox reader for grades. It only marks the courses of a changed class as due, and never calls an LMS: the outbox has one queue
 /// for all courses, and an LMS that is down must not hold up the others.
 /// </summary>
-internal sealed class GradeEventReader(IServiceScopeFactory scopes, TimeProvider time) : IOutboxReader
+internal sealed class GradeEventReader(Scoped<KafkaQuizDbContext> contexts, TimeProvider time) : IOutboxReader
 {
     public string Name => "lms-grades";
 
@@ -28,12 +29,11 @@ internal sealed class GradeEventReader(IServiceScopeFactory scopes, TimeProvider
             .Distinct()
             .ToList();
         var now = time.GetUtcNow();
-        await using var scope = scopes.CreateAsyncScope();
 
         // A course that pauses after a failure keeps its pause. Its next round reads all grades anyway.
-        await scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>().Set<LtiCourse>()
+        await contexts.RunAsync(database => database.Set<LtiCourse>()
             .Where(course => classes.Contains(course.ClassId) && (course.GradeFailures == 0 || course.GradesLeasedUntil != null))
-            .ExecuteUpdateAsync(set => set.SetProperty(course => course.GradesDueAt, now), cancellationToken);
+            .ExecuteUpdateAsync(set => set.SetProperty(course => course.GradesDueAt, now), cancellationToken));
         foreach (var delivered in events) acknowledge(delivered);
     }
 }

@@ -2,13 +2,14 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Lti.Sync;
+using KafkaQuiz.Web.Platform.Host;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Grades;
 
 /// <summary>Decides when a course's grades are sent and by which node, and how long it pauses after a failure.</summary>
 internal sealed class GradeSchedule(
-    KafkaQuizDbContext database, IServiceScopeFactory scopes, SendGrades sender, LtiLog log, TimeProvider time)
+    KafkaQuizDbContext database, Scoped<GradeSchedule> schedules, SendGrades sender, LtiLog log, TimeProvider time)
 {
     /// <summary>The delay that a dead node causes. It covers a round and its last score, which may take several requests of 20 s.</summary>
     public static readonly TimeSpan LeaseDuration = TimeSpan.FromMinutes(3);
@@ -32,10 +33,7 @@ internal sealed class GradeSchedule(
             .ToListAsync(cancellationToken);
         var options = new ParallelOptions { MaxDegreeOfParallelism = ParallelCourses, CancellationToken = cancellationToken };
         await Parallel.ForEachAsync(due, options, async (id, _) =>
-        {
-            await using var scope = scopes.CreateAsyncScope();
-            await scope.ServiceProvider.GetRequiredService<GradeSchedule>().RunRoundAsync(id, cancellationToken);
-        });
+            await schedules.RunAsync(schedule => schedule.RunRoundAsync(id, cancellationToken)));
     }
 
     private static TimeSpan PauseAfter(int failures, TimeSpan? retryAfter)

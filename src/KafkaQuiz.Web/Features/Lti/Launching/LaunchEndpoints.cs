@@ -21,17 +21,17 @@ internal static class LaunchEndpoints
 
     public static void Map(IEndpointRouteBuilder site)
     {
-        site.MapGet(LoginPath, (HttpContext http, BeginLaunch begin, LaunchRefusals refusals) =>
-            LoginAsync(http, name => http.Request.Query[name], begin, refusals));
+        site.MapGet(LoginPath, (HttpContext http, BeginLaunch begin, LaunchRefusals refusals, Settings settings) =>
+            LoginAsync(http, name => http.Request.Query[name], begin, refusals, settings));
         // The LMS posts these forms. The state, which is tied to the browser, takes the place of an anti-forgery token.
-        site.MapPost(LoginPath, (HttpContext http, IFormCollection form, BeginLaunch begin, LaunchRefusals refusals) =>
-            LoginAsync(http, name => form[name], begin, refusals)).DisableAntiforgery();
+        site.MapPost(LoginPath, (HttpContext http, IFormCollection form, BeginLaunch begin, LaunchRefusals refusals, Settings settings) =>
+            LoginAsync(http, name => form[name], begin, refusals, settings)).DisableAntiforgery();
         // Not queued, unlike the pages after it: a token could expire in a queue, and one LMS's slow key server would block the others.
         site.MapPost(LaunchPath, LaunchAsync).DisableAntiforgery();
     }
 
     private static async Task<IResult> LoginAsync(
-        HttpContext http, Func<string, StringValues> read, BeginLaunch begin, LaunchRefusals refusals)
+        HttpContext http, Func<string, StringValues> read, BeginLaunch begin, LaunchRefusals refusals, Settings settings)
     {
         var login = LoginParameters.ToDictionary(name => name, name => read(name).FirstOrDefault());
         var registration =
@@ -42,7 +42,7 @@ internal static class LaunchEndpoints
         if (login["login_hint"] is not { Length: > 0 } loginHint)
             return await refusals.RefuseAsync(http, registration, LaunchProblems.Malformed("login_hint"), StatusCodes.Status400BadRequest);
 
-        string browser = BrowserCookie.FindOrCreate(http);
+        string browser = BrowserCookie.FindOrCreate(http, settings);
         if (http.IsInFrame())
         {
             http.BeginEmbedding(registration);
@@ -56,7 +56,7 @@ internal static class LaunchEndpoints
             }
         }
 
-        string redirectUri = PublicAddress.Of(http.RequestServices.GetRequiredService<Settings>(), http.Request, LaunchPath);
+        string redirectUri = PublicAddress.Of(settings, http.Request, LaunchPath);
         return TypedResults.Redirect(begin.AuthorizationAddress(registration, browser, redirectUri, loginHint, login["lti_message_hint"]));
     }
 

@@ -3,6 +3,7 @@ using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
+using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Assignments;
@@ -26,6 +27,7 @@ internal sealed class LaunchSteps(
     LaunchRefusals refusals,
     LaunchAccounts accounts,
     ExternalLogins logins,
+    UserSessions sessions,
     LinkCourse linkCourse,
     EnrolFromLaunch enrol,
     RecordServices services,
@@ -102,7 +104,7 @@ internal sealed class LaunchSteps(
             await UseSignInAsync(http, launch);
         }
 
-        return await SignOut.EndOtherUsersSessionAsync(http, account?.Id);
+        return await SignOut.EndOtherUsersSessionAsync(http, sessions, account?.Id);
     }
 
     /// <summary>A launch is good for one session: after a sign-out, the browser's history must not lead back in.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using KafkaQuiz.Data.Lti;
+using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Sync;
 
@@ -8,7 +9,7 @@ namespace KafkaQuiz.Web.Features.Lti.Sync;
 /// Gets access tokens by the client credentials grant (1EdTech Security Framework, section 4.1), and keeps them in this node's memory,
 /// because platforms limit the rate of token requests.
 /// </summary>
-internal sealed class AccessTokens(PlatformHttp http, IServiceScopeFactory scopes, TimeProvider time)
+internal sealed class AccessTokens(PlatformHttp http, Scoped<ToolKeys> toolKeys, TimeProvider time)
 {
     private const int DefaultLifetimeSeconds = 3600;
 
@@ -64,7 +65,7 @@ internal sealed class AccessTokens(PlatformHttp http, IServiceScopeFactory scope
         return (token, now.AddSeconds((hasLifetime ? seconds : DefaultLifetimeSeconds) * 0.9));
     }
 
-    private async Task<string> SignAssertionAsync(LtiRegistration registration, DateTimeOffset now, CancellationToken cancellationToken)
+    private Task<string> SignAssertionAsync(LtiRegistration registration, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var claims = new Dictionary<string, object>
         {
@@ -76,8 +77,7 @@ internal sealed class AccessTokens(PlatformHttp http, IServiceScopeFactory scope
             ["exp"] = now.AddMinutes(4).ToUnixTimeSeconds(),
             ["jti"] = Guid.NewGuid().ToString(),
         };
-        await using var scope = scopes.CreateAsyncScope();
-        return await scope.ServiceProvider.GetRequiredService<ToolKeys>().SignAsync(claims, cancellationToken);
+        return toolKeys.RunAsync(keys => keys.SignAsync(claims, cancellationToken));
     }
 
     private sealed class Entry

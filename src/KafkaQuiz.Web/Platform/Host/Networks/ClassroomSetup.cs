@@ -16,10 +16,9 @@ internal static class ClassroomSetup
     public static void UseClassroom(this WebApplication app, Settings settings)
     {
         if (!settings.IsClassroom) return;
-        var network = app.Services.GetRequiredService<ClassroomNetwork>();
         app.Use((http, next) =>
         {
-            network.RecordVisit(http.Connection);
+            ClassroomNetwork.Find(settings, http)?.RecordVisit(http.Connection);
             return next(http);
         });
     }

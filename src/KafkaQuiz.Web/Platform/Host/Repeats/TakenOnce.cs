@@ -81,10 +81,7 @@ internal static class TakenOnceSetup
 {
     /// <summary>For an endpoint that adds something, or an amount, each time that it is called. Its form has a <c>SendOnce</c>.</summary>
     /// <remarks>Made by hand: <c>AddEndpointFilter&lt;T&gt;</c> throws, catches and compiles an expression for each endpoint, which every start would wait for.</remarks>
-    public static RouteHandlerBuilder TakeOnce(this RouteHandlerBuilder endpoint) => endpoint.AddEndpointFilter((call, next) =>
-    {
-        var services = call.HttpContext.RequestServices;
-        return new TakenOnce(
-            services.GetRequiredService<KafkaQuizDbContext>(), services.GetRequiredService<IDataProtectionProvider>(), services.GetRequiredService<TimeProvider>()).InvokeAsync(call, next);
-    }).WithMetadata(new IdempotentEndpoint());
+    public static RouteHandlerBuilder TakeOnce(this RouteHandlerBuilder endpoint) => endpoint
+        .AddEndpointFilter((call, next) => call.HttpContext.RequestServices.GetRequiredService<TakenOnce>().InvokeAsync(call, next))
+        .WithMetadata(new IdempotentEndpoint());
 }

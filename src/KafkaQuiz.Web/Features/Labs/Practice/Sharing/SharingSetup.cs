@@ -1,3 +1,4 @@
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Nodes;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice.Sharing;
@@ -12,9 +13,8 @@ internal static class SharingSetup
         services.AddSingleton<WebNodes>();
         services.AddSingleton<NodePass>();
         services.AddSingleton<SharedBenches>();
-        services.AddSingleton<IKeptBenches>(provider => provider.GetRequiredService<SharedBenches>());
-        services.AddSingleton<NodeBeat>();
-        services.AddHostedService(provider => provider.GetRequiredService<NodeBeat>());
+        services.AddSingletonFrom<SharedBenches, IKeptBenches>(shared => shared);
+        services.AddHostedSingleton<NodeBeat>();
         services.AddSingleton<BenchForwarding>();
     }
 

@@ -8,7 +8,7 @@ using Microsoft.AspNetCore.Mvc;
 namespace KafkaQuiz.Web.Features.Lti.Registering.Pages;
 
 /// <summary>The administrator's LMS pages, and the two addresses that an LMS reads while it registers this site.</summary>
-internal static class RegistrationPages
+internal sealed class RegistrationPages(ManageRegistrations registrations, ToolKeys keys, Diagnostics diagnostics)
 {
     private const string Overview = "/admin/lms";
 
@@ -18,15 +18,19 @@ internal static class RegistrationPages
         site.MapGet("/lti/register/{code}", RegisterAsync).RequireRateLimiting(RateLimits.Costly);
 
         var admin = site.MapGroup(Overview).RequireAuthorization(AccountPolicies.Administrator);
-        admin.MapGet("", (HttpContext http, string? done) => OverviewAsync(http, new(null, null, null), [], done: done));
+        admin.MapGet("", (HttpContext http, string? done, RegistrationPages pages) =>
+            pages.OverviewAsync(http, new(null, null, null), [], done: done));
         admin.MapPost("/links", CreateLinkAsync);
         admin.MapPost("/keys/{key}/retire", RetireKeyAsync);
         admin.MapGet("/diagnostics", ShowDiagnosticsAsync);
         admin.MapGet("/registrations", () => Form(null, new(null, null, null), []));
-        admin.MapPost("/registrations", (HttpContext http, IFormCollection form) => SaveAsync(http, null, form)).TakeOnce();
-        admin.MapGet("/registrations/{id:guid}", (HttpContext http, Guid id) => ShowAsync(http, id, []));
-        admin.MapPost("/registrations/{id:guid}", (HttpContext http, Guid id, IFormCollection form) => SaveAsync(http, id, form));
-        admin.MapPost("/registrations/{id:guid}/delete", DeleteAsync);
+        admin.MapPost("/registrations", (HttpContext http, IFormCollection form, RegistrationPages pages) =>
+            pages.SaveAsync(http, null, form)).TakeOnce();
+        admin.MapGet("/registrations/{id:guid}", (HttpContext http, Guid id, RegistrationPages pages) => pages.ShowAsync(http, id, []));
+        admin.MapPost("/registrations/{id:guid}", (HttpContext http, Guid id, IFormCollection form, RegistrationPages pages) =>
+            pages.SaveAsync(http, id, form));
+        admin.MapPost("/registrations/{id:guid}/delete", (HttpContext http, Guid id, RegistrationPages pages) =>
+            pages.DeleteAsync(http, id));
     }
 
     private static JsonHttpResult<object> DescribeForCanvas(HttpContext http, Settings settings) =>
@@ -60,14 +64,13 @@ internal static class RegistrationPages
             StatusCode = problem is null ? StatusCodes.Status200OK : StatusCodes.Status400BadRequest,
         };
 
-    private static async Task<RazorComponentResult> OverviewAsync(
+    private async Task<RazorComponentResult> OverviewAsync(
         HttpContext http, RegistrationForm form, FormErrors errors, string? link = null, string? done = null)
     {
-        var services = http.RequestServices;
         return new RazorComponentResult<LmsOverviewPage>(new
         {
-            Registrations = await services.GetRequiredService<ManageRegistrations>().ListAsync(http.RequestAborted),
-            SigningKey = (await services.GetRequiredService<ToolKeys>().ActiveAsync(http.RequestAborted))[0],
+            Registrations = await registrations.ListAsync(http.RequestAborted),
+            SigningKey = (await keys.ActiveAsync(http.RequestAborted))[0],
             Form = form,
             Errors = errors,
             Link = link,
@@ -75,11 +78,12 @@ internal static class RegistrationPages
         }).WithStatus(errors);
     }
 
-    private static Task<RazorComponentResult> CreateLinkAsync(HttpContext http, IFormCollection form, DynamicRegistration registration)
+    private static Task<RazorComponentResult> CreateLinkAsync(
+        HttpContext http, IFormCollection form, DynamicRegistration registration, RegistrationPages pages)
     {
         var typed = Read(form);
         var link = registration.CreateLink(http.Request, typed);
-        return OverviewAsync(http, typed, link.Errors ?? [], link.Value);
+        return pages.OverviewAsync(http, typed, link.Errors ?? [], link.Value);
     }
 
     private static async Task<IResult> RetireKeyAsync(string key, ToolKeys keys, CancellationToken cancellationToken)
@@ -97,25 +101,25 @@ internal static class RegistrationPages
             Activity = activity,
         });
 
-    private static async Task<IResult> ShowAsync(HttpContext http, Guid id, FormErrors errors)
+    private async Task<IResult> ShowAsync(HttpContext http, Guid id, FormErrors errors)
     {
-        var lms = await http.RequestServices.GetRequiredService<ManageRegistrations>().FindAsync(id, http.RequestAborted);
+        var lms = await registrations.FindAsync(id, http.RequestAborted);
         if (lms is null) return TypedResults.NotFound();
 
-        var refused = await http.RequestServices.GetRequiredService<Diagnostics>().ListRefusedDeploymentsAsync(id, http.RequestAborted);
-        var parameters = new { Id = (Guid?)id, Form = lms.Settings, Errors = errors, RefusedDeployments = refused };
-        return new RazorComponentResult<RegistrationPage>(parameters).WithStatus(errors);
+        var refused = await diagnostics.ListRefusedDeploymentsAsync(id, http.RequestAborted);
+        return new RazorComponentResult<RegistrationPage>(
+            new { Id = (Guid?)id, Form = lms.Settings, Errors = errors, RefusedDeployments = refused }).WithStatus(errors);
     }
 
-    private static async Task<IResult> SaveAsync(HttpContext http, Guid? id, IFormCollection form)
+    private async Task<IResult> SaveAsync(HttpContext http, Guid? id, IFormCollection form)
     {
         var typed = Read(form);
-        var saved = await http.RequestServices.GetRequiredService<ManageRegistrations>().SaveAsync(id, typed, http.RequestAborted);
+        var saved = await registrations.SaveAsync(id, typed, http.RequestAborted);
         if (saved.IsDone) return new SeeOther($"{Overview}?done=saved");
         return saved.Errors is { } errors ? Form(id, typed, errors) : TypedResults.NotFound();
     }
 
-    private static async Task<IResult> DeleteAsync(HttpContext http, Guid id, ManageRegistrations registrations)
+    private async Task<IResult> DeleteAsync(HttpContext http, Guid id)
     {
         var deleted = await registrations.DeleteAsync(id, http.RequestAborted);
         return deleted.Errors is { } errors ? await ShowAsync(http, id, errors) : new SeeOther($"{Overview}?done=deleted");

@@ -18,7 +18,7 @@ namespace KafkaQuiz.Web.Features.Assignments;
 /// <param name="Title">Its title.</param>
 /// <param name="IsBroken">True if learners do not get what was planned; false if it only shares questions or a solution.</param>
 /// <param name="Message">The cause and the remedy, in the reader's language.</param>
-internal sealed record AssignmentProblem(Assignment Assignment, string Title, bool IsBroken, string Message)
+public sealed record AssignmentProblem(Assignment Assignment, string Title, bool IsBroken, string Message)
 {
     /// <summary>The exams that it shares questions with.</summary>
     public IReadOnlyList<Guid> Exams { get; init; } = [];

@@ -9,9 +9,11 @@ internal static class Workshops
     /// <summary>The checkbox of a new assignment's form that asks for <see cref="KeepOpen"/>.</summary>
     public const string KeepOpenField = "keepOpen";
 
-    /// <summary>For a page that has not read the assignments. <see cref="ClassPeriods"/> has the rule.</summary>
-    public static async Task<bool> IsWorkshopAsync(this KafkaQuizDbContext database, Classroom classroom, CancellationToken cancellationToken)
+    /// <summary>Whether it is a company's class or a workshop, by the rule of <see cref="ClassPeriods"/>.</summary>
+    public static async Task<bool> FoldsSemesterSettingsAsync(
+        this KafkaQuizDbContext database, Classroom classroom, CancellationToken cancellationToken)
     {
+        if (classroom.IsCompany) return true;
         var classId = classroom.Id;
         var assignments = await database.Set<Assignment>().AsNoTracking().Where(row => row.ClassId == classId).ToListAsync(cancellationToken);
         return new ClassPeriods(new ClassCalendar(classroom), assignments).AreDays;

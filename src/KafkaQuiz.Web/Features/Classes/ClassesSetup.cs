@@ -3,9 +3,11 @@ using KafkaQuiz.Web.Features.Accounts.Profile;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Assignments.Json;
+using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
+using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Classes.Json;
 using KafkaQuiz.Web.Features.Classes.Mailings;
@@ -13,6 +15,7 @@ using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Exams;
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
 using KafkaQuiz.Web.Features.Exams.Live;
+using KafkaQuiz.Web.Features.Exams.Live.Pages;
 using KafkaQuiz.Web.Features.Exams.Outages;
 using KafkaQuiz.Web.Features.Exams.Releases;
 using KafkaQuiz.Web.Features.Exams.Rooms;
@@ -20,10 +23,14 @@ using KafkaQuiz.Web.Features.Exams.Sittings;
 using KafkaQuiz.Web.Features.Exams.WaitingRooms;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Features.Grades.Appeals;
+using KafkaQuiz.Web.Features.Grades.Appeals.Pages;
+using KafkaQuiz.Web.Features.Grades.Pages;
 using KafkaQuiz.Web.Features.Grades.Totals;
+using KafkaQuiz.Web.Features.Grades.Totals.Pages;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
 using KafkaQuiz.Web.Features.Teaching.Inbox;
 using KafkaQuiz.Web.Features.Teaching.Overview;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 
 namespace KafkaQuiz.Web.Features.Classes;
@@ -32,7 +39,8 @@ namespace KafkaQuiz.Web.Features.Classes;
 internal static class ClassesSetup
 {
     public static void AddClasses(this IServiceCollection services) => services
-        .AddScoped<ReadAssignment>()
+        .AddScoped<ReadAssignment>().AddScoped<ReadAssignmentWarnings>().AddScoped<ReadFormChoices>().AddScoped<ShowAssignmentForm>()
+        .AddScoped<FindAssignedWork>().AddScoped<ShowClassSettings>().AddScoped<ReadInboxPage>().AddSingleton<FindLanding>()
         .AddScoped<ClassAccess>().AddScoped<CreateClass>().AddScoped<ReadClass>().AddScoped<ChangeClass>().AddScoped<JoinClass>()
         .AddScoped<ClassMembers>().AddScoped<ChangeMember>().AddScoped<ImportRoster>()
         .AddScoped<MoveWork>().AddScoped<MoveLabWork>().AddScoped<EarlierMerges>().AddScoped<MergedAccounts>()
@@ -43,15 +51,17 @@ internal static class ClassesSetup
         .AddScoped<AssignedWorks>().AddScoped<EditAssignment>().AddScoped<StartAssignment>().AddScoped<TryAssignment>().AddScoped<PrintAssignment>()
         .AddScoped<Exams.Retakes.OpenRetake>().AddScoped<Exams.Parts.ReadPartScores>()
         .AddScoped<StartPracticalExam>().AddScoped<AssignmentProblems>().AddScoped<IClassCopyListener, CopyBankLimits>()
-        .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>().AddHostedService<OverdueAttemptsTimer>()
+        .AddScoped<OverdueAttempts>().AddScoped<PendingReleases>().AddScoped<ReleasedResults>()
+        .AddScoped<OverdueAttemptsTimer.Job>().AddHostedService<OverdueAttemptsTimer>()
         .AddScoped<Exams.ExtraTime.ListTimeGrants>().AddScoped<Exams.ExtraTime.UndoTimeGrant>()
         .AddScoped<GiveTime>().AddScoped<MemberTime>().AddScoped<ReopenAttempt>().AddScoped<CloseAssignment>().AddScoped<ReleaseResults>()
         .AddLostTime().AddScoped<LongWriteGuard>()
         .AddScoped<WaitingRoom>().AddSingleton<WaitingRoomPasses>().AddSingleton<RecordRefusal>()
-        .AddSingleton<WaitingRoomPresence>().AddHostedService(provider => provider.GetRequiredService<WaitingRoomPresence>())
+        .AddHostedSingleton<WaitingRoomPresence>()
         .AddSingleton<LiveBoards>().AddSingleton<LiveStream>().AddScoped<ReadLive>().AddScoped<SecondDevices>().AddScoped<SeeLab>().AddScoped<SendMessage>()
         .AddScoped<Gradebook>().AddScoped<MemberWork>().AddScoped<DecideGrade>().AddScoped<ExcuseEarlier>().AddScoped<ImportGrades>().AddSingleton<ClassWeights>()
-        .AddScoped<FindLabClusters>().AddScoped<OfferPractice>()
+        .AddScoped<FindLabClusters>().AddScoped<OfferPractice>().AddScoped<ReadWorkDetails>().AddScoped<ReadAssignedContent>()
+        .AddScoped<ShowLivePage>().AddScoped<ReadLiveDetails>().AddScoped<ShowAppealsPage>()
         .AddScoped<AdmitLearners>().AddScoped<EditSittings>().AddScoped<GrantRetakes>().AddScoped<WithdrawRetakes>()
         .AddScoped<MarkAbsent>().AddScoped<MakeUpMails>().AddScoped<IOpenItemSource, SittingOpenItems>()
         .AddScoped<SetCategories>().AddScoped<ReadAssignmentOverview>().AddScoped<ReadFinalGrades>().AddScoped<DecideFinalGrades>()
@@ -63,7 +73,7 @@ internal static class ClassesSetup
         .AddScoped<ReadInbox>().AddScoped<IOpenItemSource, ClassInboxRows>().AddScoped<AssignSeveral>()
         .AddScoped<AppealPeriod>().AddScoped<OwnAppeals>().AddScoped<IPersonalData, AppealsOfUser>()
         .AddScoped<ReadAnnouncements>().AddScoped<WriteAnnouncement>().AddScoped<AnnouncementMails>().AddScoped<ClassMail>().AddScoped<OwnClassMail>()
-        .AddScoped<RemindOfDue>().AddHostedService<ClassMailTimer>()
+        .AddScoped<RemindOfDue>().AddScoped<ClassMailTimer.Job>().AddHostedService<ClassMailTimer>()
         .AddScoped<WriteToLearners>().AddScoped<ReadMailings>().AddScoped<IPersonalData, MailingsOfUser>()
         .AddScoped<AskForHelp>().AddScoped<HelpThreads>().AddScoped<SeeWorkspace>().AddScoped<ReplyToHelp>().AddScoped<SharedTerminals>()
         .AddScoped<ReadClassNow>().AddScoped<HelpQueue>().AddScoped<IOpenItemSource, HelpQueue>().AddScoped<IPersonalData, HelpOfUser>()

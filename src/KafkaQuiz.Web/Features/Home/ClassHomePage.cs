@@ -28,6 +28,7 @@ internal static class ClassHomePage
         ReadClass read,
         OwnClassCompletion completion,
         ReadOwnPlan plans,
+        ReadOwnDetails details,
         JudgeClass judge,
         ReadAnnouncements announcements,
         ReadDashboard dashboards,
@@ -71,13 +72,15 @@ internal static class ClassHomePage
         var shown = await announcements.OfAsync(view.Seat, cancellationToken);
         await announcements.NoteAsync(view.Seat, shown, cancellationToken);
         bool warns = view.Seat.Manages && view.Seat.Class.ArchivedAt is null && await judge.HasCompletionAsync(id, cancellationToken);
+        var plan = view.Seat.IsStaff ? null : await plans.HandleAsync(view, ownCompletion, cancellationToken);
         return new RazorComponentResult<ClassPage>(new
         {
             View = view,
             Dashboard = dashboard,
             Appeals = ownAppeals,
             Completion = ownCompletion,
-            Plan = view.Seat.IsStaff ? null : await plans.HandleAsync(view, ownCompletion, cancellationToken),
+            Plan = plan,
+            Details = await details.HandleAsync(http.User, view, ownCompletion, plan, cancellationToken),
             Announcements = shown,
             WarnsOfUnprintable = warns,
         });

@@ -34,6 +34,7 @@ internal static class LearnerView
         OwnAppeals appeals,
         OwnClassCompletion completion,
         ReadOwnPlan plans,
+        ReadOwnDetails details,
         TimeProvider time,
         CancellationToken cancellationToken)
     {
@@ -54,6 +55,7 @@ internal static class LearnerView
         var seat = new ClassSeat(staff.Class, member, ClassRole.Learner);
         var view = await read.ReadAsync(seat, cancellationToken);
         var ownCompletion = await completion.PreviewAsync(seat, cancellationToken);
+        var plan = await plans.HandleAsync(view, ownCompletion, cancellationToken);
         return new RazorComponentResult<LearnerViewPage>(new
         {
             Learners = learners,
@@ -61,7 +63,8 @@ internal static class LearnerView
             Announcements = await announcements.OfAsync(seat, cancellationToken),
             Appeals = seat.Class.AppealsUntil is null ? null : await appeals.ReadAsync(seat, cancellationToken),
             Completion = ownCompletion,
-            Plan = await plans.HandleAsync(view, ownCompletion, cancellationToken),
+            Plan = plan,
+            Details = await details.HandleAsync(http.User, view, ownCompletion, plan, cancellationToken),
         });
     }
 }

@@ -206,16 +206,20 @@ internal sealed class ChangePreview(
 internal static class ChangePreviewSetup
 {
     /// <summary>For a form below <c>/classes/{id}</c>. Call it before <c>TakeOnce</c>, which opens a transaction.</summary>
-    public static RouteHandlerBuilder PreviewLosses(this RouteHandlerBuilder endpoint) => endpoint.AddEndpointFilter(async (call, next) =>
-        await call.HttpContext.RequestServices.GetRequiredService<ChangePreview>().RunForPageAsync(call, next, isTimeOnly: false));
+    public static RouteHandlerBuilder PreviewLosses(this RouteHandlerBuilder endpoint) =>
+        endpoint.AddPreview((preview, call, next) => preview.RunForPageAsync(call, next, isTimeOnly: false));
 
     /// <summary>The same for a form of one assignment that is meant to change grades, so that it asks only about time.</summary>
-    public static RouteHandlerBuilder PreviewLostTime(this RouteHandlerBuilder endpoint) => endpoint.AddEndpointFilter(async (call, next) =>
-        await call.HttpContext.RequestServices.GetRequiredService<ChangePreview>().RunForPageAsync(call, next, isTimeOnly: true));
+    public static RouteHandlerBuilder PreviewLostTime(this RouteHandlerBuilder endpoint) =>
+        endpoint.AddPreview((preview, call, next) => preview.RunForPageAsync(call, next, isTimeOnly: true));
 
     /// <summary>The same for a call of the API.</summary>
-    public static RouteHandlerBuilder ReportLosses(this RouteHandlerBuilder endpoint) => endpoint
-        .WithMetadata(new StrictHandling())
-        .AddEndpointFilter(async (call, next) =>
-            await call.HttpContext.RequestServices.GetRequiredService<ChangePreview>().RunForApiAsync(call, next));
+    public static RouteHandlerBuilder ReportLosses(this RouteHandlerBuilder endpoint) =>
+        endpoint.WithMetadata(new StrictHandling()).AddPreview((preview, call, next) => preview.RunForApiAsync(call, next));
+
+    private static RouteHandlerBuilder AddPreview(
+        this RouteHandlerBuilder endpoint,
+        Func<ChangePreview, EndpointFilterInvocationContext, EndpointFilterDelegate, Task<object?>> run) =>
+        endpoint.AddEndpointFilter(async (call, next) =>
+            await run(call.HttpContext.RequestServices.GetRequiredService<ChangePreview>(), call, next));
 }

@@ -88,13 +88,14 @@ internal static class AssignmentPages
         ClassAccess access,
         KafkaQuizDbContext database,
         CurrentCourse course,
+        ShowAssignmentForm page,
         TimeProvider time,
         CancellationToken cancellationToken)
     {
         if (await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is not { } seat) return TypedResults.NotFound();
         var assignments = await database.Set<Assignment>().AsNoTracking().Where(row => row.ClassId == id).ToListAsync(cancellationToken);
         var form = Fresh(seat, what, new ClassPeriods(new ClassCalendar(seat.Class), assignments), time.GetUtcNow());
-        return Page(seat, null, ReviewQuiz.Prefill(form, review, course.Content), [], course);
+        return page.Show(http, seat, null, ReviewQuiz.Prefill(form, review, course.Content), []);
     }
 
     private static async Task<IResult> ShowQuestionAsync(
@@ -110,15 +111,11 @@ internal static class AssignmentPages
     }
 
     private static async Task<IResult> CreateAsync(
-        HttpContext http, Guid id, IFormCollection form, EditAssignment edit, ClassAccess access, CurrentCourse course,
+        HttpContext http, Guid id, IFormCollection form, EditAssignment edit, ClassAccess access, ShowAssignmentForm page,
         AssignSeveral several, TimeProvider time, CancellationToken cancellationToken)
     {
         var typed = Read(AssignmentPreset.Apply(form));
-        if (form.ContainsKey(QuestionPicks.Field))
-        {
-            var editor = await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken);
-            return editor is null ? TypedResults.NotFound() : Page(editor, null, typed, [], course);
-        }
+        if (form.ContainsKey(QuestionPicks.Field)) return await page.OfNewAsync(http, id, typed, []);
 
         bool isExam = form[AssignmentPreset.Field] == AssignmentPreset.Exam.Key;
         if (!isExam && form.ContainsKey(Workshops.KeepOpenField)
@@ -137,80 +134,72 @@ internal static class AssignmentPages
             if (answer.Value?.FindAll(saved => IsOverdue(saved, time.GetUtcNow())) is [_, ..] overdue) return WarnOfOverdue(overdue);
             // On Work, each of them can be given its own dates.
             if (answer.Value is { } created) return new SeeOther($"{ClassPages.Address(id)}/schedule?created={created.Count}");
-
-            var seat = await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken);
-            return seat is null ? TypedResults.NotFound() : Page(seat, null, typed, answer.Errors ?? [], course);
+            return await page.OfNewAsync(http, id, typed, answer.Errors ?? []);
         }
 
         typed = ticked[0];
         return await edit.HandleAsync(http.User, id, null, typed, cancellationToken) switch
         {
             { Value: { } saved } => Saved(saved, time),
-            { Errors: { } errors } => Page((await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken))!, null, typed, errors, course),
+            { Errors: { } errors } => await page.OfNewAsync(http, id, typed, errors),
             _ => TypedResults.NotFound(),
         };
     }
 
     /// <summary>Instructors share this address, so members who may not edit the assignment are sent to their own view of it.</summary>
     private static async Task<IResult> ShowAsync(
-        HttpContext http, Guid id, Guid assignment, ClassAccess access, AssignedWorks works, MemberWork work, CurrentCourse course,
+        HttpContext http, Guid id, Guid assignment, ClassAccess access, MemberWork work, ShowAssignmentForm page,
         CancellationToken cancellationToken)
     {
         if (await access.FindAsync(http.User, id, ClassAct.See, cancellationToken) is not { Manages: false, Member: { } member } seat)
-            return await PageAsync(http, id, assignment, access, works, course, null, [], cancellationToken);
+            return await page.OfStoredAsync(http, id, assignment, null, []);
         if (await work.HandleAsync(http.User, id, assignment, member.Id, cancellationToken) is not { } own) return TypedResults.NotFound();
         return new SeeOther(Address(own.Assignment) + (seat.IsStaff ? "/overview" : $"/members/{member.Id}"));
     }
 
-    private static async Task<IResult> PageAsync(
-        HttpContext http, Guid id, Guid assignment, ClassAccess access, AssignedWorks works, CurrentCourse course, AssignmentForm? typed, FormErrors errors,
-        CancellationToken cancellationToken) =>
-        await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is { } seat && await works.FindAsync(seat, assignment, cancellationToken) is { } found
-            ? Page(seat, found, typed ?? AssignmentForm.Of(found, Zone(seat)), errors, course)
-            : TypedResults.NotFound();
-
     private static async Task<IResult> ChangeAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, EditAssignment edit, ClassAccess access, AssignedWorks works, CurrentCourse course,
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, EditAssignment edit, ShowAssignmentForm page,
         TimeProvider time, CancellationToken cancellationToken)
     {
-        if (form.ContainsKey(QuestionPicks.Field))
-            return await PageAsync(http, id, assignment, access, works, course, Read(form), [], cancellationToken);
+        if (form.ContainsKey(QuestionPicks.Field)) return await page.OfStoredAsync(http, id, assignment, Read(form), []);
 
         return await edit.HandleAsync(http.User, id, assignment, ReadChanges(form), cancellationToken) switch
         {
             { Value: { } saved } => Saved(saved, time),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, course, Read(form), errors, cancellationToken),
+            { Errors: { } errors } => await page.OfStoredAsync(http, id, assignment, Read(form), errors),
             _ => TypedResults.NotFound(),
         };
     }
 
     /// <summary>The button of a list, or the one that takes an assignment back to a draft. The form of a draft publishes it with what was typed there.</summary>
     private static async Task<IResult> PublishAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, EditAssignment edit, ClassAccess access, AssignedWorks works, CurrentCourse course,
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, EditAssignment edit, ShowAssignmentForm page,
         TimeProvider time, CancellationToken cancellationToken) =>
         await edit.HandleAsync(http.User, id, assignment, AssignmentForm.ToBe(draft: form["to"] == "draft"), cancellationToken) switch
         {
             { Value: { } saved } => Saved(saved, time),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, course, null, errors, cancellationToken),
+            { Errors: { } errors } => await page.OfStoredAsync(http, id, assignment, null, errors),
             _ => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> DeleteAsync(
-        HttpContext http, Guid id, Guid assignment, EditAssignment edit, ClassAccess access, AssignedWorks works, CurrentCourse course, CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, Guid assignment, EditAssignment edit, ShowAssignmentForm page, CancellationToken cancellationToken) =>
         await edit.DeleteAsync(http.User, id, assignment, cancellationToken) switch
         {
             { Value: not null } => new SeeOther(ClassPages.Address(id)),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, course, null, errors, cancellationToken),
+            { Errors: { } errors } => await page.OfStoredAsync(http, id, assignment, null, errors),
             _ => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> StartAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, StartAssignment start, TimeProvider time, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, StartAssignment start, Scoped<WaitingRoom> rooms,
+        TimeProvider time, CancellationToken cancellationToken)
     {
         var attempt = Attempt(form, time);
         var answer = await start.HandleAsync(
             http.User, id, assignment, attempt, form["accessCode"], http.Connection.RemoteIpAddress, cancellationToken);
-        if (answer.Errors is not null && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form) is { } room) return room;
+        if (answer.Errors is not null && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form, rooms) is { } room)
+            return room;
         if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, id, answer);
         return new RazorComponentResult<AccessCodePage>(new { ClassId = id, AssignmentId = assignment, AttemptId = attempt, Error = error })
         {
@@ -236,19 +225,22 @@ internal static class AssignmentPages
         _ => TypedResults.NotFound(),
     };
 
-    private static async Task<IResult> CloseAsync(HttpContext http, Guid id, Guid assignment, IFormCollection form, CloseAssignment close, CancellationToken cancellationToken)
+    private static async Task<IResult> CloseAsync(
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, CloseAssignment close, ShowLivePage page,
+        CancellationToken cancellationToken)
     {
-        if (form["to"] == LivePages.Chosen) return await SubmitSelectedAsync(http, id, assignment, form, close);
+        if (form["to"] == LivePages.Chosen) return await SubmitSelectedAsync(http, id, assignment, form, close, page);
         if (!(await close.HandleAsync(http.User, id, assignment, cancellationToken)).IsDone) return TypedResults.NotFound();
         return new SeeOther(LivePages.Back(form, id, assignment, $"{ClassPages.Address(id)}?{ClosedParameter}={assignment}"));
     }
 
-    private static async Task<IResult> SubmitSelectedAsync(HttpContext http, Guid id, Guid assignment, IFormCollection form, CloseAssignment close)
+    private static async Task<IResult> SubmitSelectedAsync(
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, CloseAssignment close, ShowLivePage page)
     {
         var selected = LivePages.Members(form);
         var submitted = await close.HandInAsync(http.User, id, assignment, selected, http.RequestAborted);
         if (!submitted.IsDone) return TypedResults.NotFound();
-        if (selected.Count == 0) return await LivePages.AskForSelectionAsync(http, id, assignment);
+        if (selected.Count == 0) return await page.AskForSelectionAsync(http, id, assignment);
 
         string live = $"{LivePages.Address(id, assignment)}?{LivePages.SubmittedParameter}={submitted.Value}";
         return new SeeOther(LivePages.AsShown(live, form));
@@ -262,15 +254,6 @@ internal static class AssignmentPages
             return TypedResults.NotFound();
         if (form.ContainsKey(ReleaseNow.CloseField)) await close.HandleAsync(http.User, id, assignment, cancellationToken);
         return new SeeOther($"{ClassPages.Address(id)}?{ReleasedParameter}={assignment}");
-    }
-
-    private static RazorComponentResult Page(ClassSeat seat, Assignment? assignment, AssignmentForm form, FormErrors errors, CurrentCourse course)
-    {
-        bool isOffline = assignment is null ? form.What == AssignmentForm.Offline : assignment.Kind == AssignmentKind.Offline;
-        RazorComponentResult page = isOffline
-            ? new RazorComponentResult<OfflinePage>(new { Seat = seat, Assignment = assignment, Form = form, Errors = errors })
-            : new RazorComponentResult<AssignmentPage>(new { Seat = seat, Assignment = assignment, Form = form, Errors = errors, Content = course.Content });
-        return page.WithStatus(errors);
     }
 
     /// <summary>What is offered for a new assignment. Offline work has no due time by itself.</summary>

@@ -1,5 +1,8 @@
+using System.Security.Claims;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Web.Features.Accounts;
 using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
@@ -11,9 +14,12 @@ namespace KafkaQuiz.Web.Features.Classes.Enrolment;
 /// </summary>
 internal sealed class CertificateNames(KafkaQuizDbContext database)
 {
-    /// <returns>The name to offer; null for a learner who is on no roster.</returns>
-    public async Task<string?> SuggestAsync(Guid user, Guid? classId, CancellationToken cancellationToken) =>
-        Approved(await EnrolmentsAsync(user, classId, cancellationToken)).FirstOrDefault();
+    /// <returns>The name to offer; null for a learner who is on no roster, or may not issue a certificate now.</returns>
+    public async Task<string?> SuggestForFormAsync(
+        ClaimsPrincipal user, Guid? classId, IssuedCertificate? newest, CancellationToken cancellationToken) =>
+        user.HasAccount() && newest is null or { RevokedAt: not null, MayBeReplaced: true }
+            ? Approved(await EnrolmentsAsync(user.UserId(), classId, cancellationToken)).FirstOrDefault()
+            : null;
 
     /// <summary>Checks a name. One that needs approval is passed on to the instructors.</summary>
     /// <returns>Null if the certificate may have the name; otherwise what to tell the learner.</returns>

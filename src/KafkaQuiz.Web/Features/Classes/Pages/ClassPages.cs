@@ -84,40 +84,24 @@ internal static class ClassPages
         };
     }
 
-    private static async Task<IResult> ShowSettingsAsync(HttpContext http, Guid id, ClassAccess access, CancellationToken cancellationToken) =>
-        await SettingsAsync(http, id, access, null, [], cancellationToken);
-
-    private static async Task<IResult> SettingsAsync(
-        HttpContext http, Guid id, ClassAccess access, ClassForm? typed, FormErrors errors, CancellationToken cancellationToken) =>
-        await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is { } seat
-            ? new RazorComponentResult<ClassSettingsPage>(new
-            {
-                Seat = seat,
-                Form = typed ?? new(seat.Class.Name, seat.Class.Term, seat.Class.TimeZone)
-                {
-                    DropLowest = seat.Class.DropLowest,
-                    RemindsOfDue = seat.Class.RemindsOfDue,
-                    IsCompany = seat.Class.IsCompany,
-                },
-                Errors = errors,
-            }).WithStatus(errors)
-            : TypedResults.NotFound();
+    private static Task<IResult> ShowSettingsAsync(HttpContext http, Guid id, ShowClassSettings page) =>
+        page.HandleAsync(http, id, null, []);
 
     private static async Task<IResult> ChangeAsync(
-        HttpContext http, Guid id, IFormCollection form, ChangeClass change, ClassAccess access, CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, IFormCollection form, ChangeClass change, ShowClassSettings page, CancellationToken cancellationToken) =>
         await change.HandleAsync(http.User, id, Read(form.Changes()), cancellationToken) switch
         {
             { Value: not null } => new SeeOther(Address(id)),
-            { Errors: { } errors } => await SettingsAsync(http, id, access, Read(form), errors, cancellationToken),
+            { Errors: { } errors } => await page.HandleAsync(http, id, Read(form), errors),
             _ => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> ArchiveAsync(
-        HttpContext http, Guid id, IFormCollection form, ChangeClass change, ClassAccess access, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, ChangeClass change, ShowClassSettings page, CancellationToken cancellationToken)
     {
         var answer = await change.ArchiveAsync(http.User, id, form["to"] == "archived", cancellationToken);
         return answer.Errors is { } errors
-            ? await SettingsAsync(http, id, access, null, errors, cancellationToken)
+            ? await page.HandleAsync(http, id, null, errors)
             : Done(answer, Address(id) + "/settings");
     }
 

@@ -1,6 +1,7 @@
 using KafkaQuiz.Credentials;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -56,12 +57,16 @@ internal static class CertificatePages
             : TypedResults.NotFound();
 
     private static async Task<IResult> IssueAsync(
-        HttpContext http, OwnCourseCompletion completion, OwnCertificate own, [FromForm] string? name, CancellationToken cancellationToken)
+        HttpContext http, OwnCourseCompletion completion, OwnCertificate own, CertificateNames names, [FromForm] string? name,
+        CancellationToken cancellationToken)
     {
         var errors = await completion.IssueAsync(http.User.UserId(), name, cancellationToken);
-        return errors.Count == 0
-            ? TypedResults.LocalRedirect("/progress#certificate")
-            : new RazorComponentResult<NamePage>(new { Own = await own.FindAsync(http.User.UserId(), cancellationToken), Errors = errors, Typed = name }).WithStatus(errors);
+        if (errors.Count == 0) return TypedResults.LocalRedirect("/progress#certificate");
+
+        var newest = await own.FindAsync(http.User.UserId(), cancellationToken);
+        string? rosterName = await names.SuggestForFormAsync(http.User, classId: null, newest, cancellationToken);
+        return new RazorComponentResult<NamePage>(new { Own = newest, RosterName = rosterName, Errors = errors, Typed = name })
+            .WithStatus(errors);
     }
 
     /// <summary>The form; a number that was typed leads to its certificate.</summary>

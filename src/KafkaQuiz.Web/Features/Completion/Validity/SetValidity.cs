@@ -21,6 +21,9 @@ namespace KafkaQuiz.Web.Features.Completion.Validity;
 /// </param>
 public sealed record ValidityForm(int? Months, IReadOnlyList<string>? Renewal);
 
+/// <summary>What is stored, and the exams that can renew a completion.</summary>
+public sealed record ValiditySettings(ValidityForm Stored, IReadOnlyList<Assignment> Exams);
+
 /// <summary>Sets the validity of a class's completions. One that was recorded without an expiry never gets one.</summary>
 internal sealed class SetValidity(ClassAccess access, KafkaQuizDbContext database, CurrentCourse course)
 {
@@ -40,6 +43,10 @@ internal sealed class SetValidity(ClassAccess access, KafkaQuizDbContext databas
             .Concat(rule.Assignments.Select(exam => ExamPrefix + exam.Of));
         return new(validity.Months, [.. keys]);
     }
+
+    public async Task<ValiditySettings> ReadSettingsAsync(Guid classId, CancellationToken cancellationToken) => new(
+        await ReadAsync(classId, cancellationToken),
+        (await database.ListRenewalExamsAsync(classId, cancellationToken)).ConvertAll(offer => offer.Exam));
 
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, ValidityForm form, CancellationToken cancellationToken)

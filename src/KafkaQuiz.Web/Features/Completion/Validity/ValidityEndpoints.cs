@@ -54,7 +54,8 @@ internal static class ValidityEndpoints
             typed.Months is null && !form.ContainsKey(ConfirmedField) ? await validity.CountExpiringAsync(id, cancellationToken) : 0;
         if (lifted > 0)
         {
-            return new RazorComponentResult<ValidityPage>(new { Seat = seat, Typed = typed, Lifted = lifted })
+            var stored = await validity.ReadSettingsAsync(id, cancellationToken);
+            return new RazorComponentResult<ValidityPage>(new { Seat = seat, Settings = stored, Typed = typed, Lifted = lifted })
             {
                 StatusCode = StatusCodes.Status409Conflict,
             };
@@ -63,6 +64,8 @@ internal static class ValidityEndpoints
         var answer = await validity.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer.Errors is not { } errors) return new SeeOther($"{ClassPages.Address(id)}/schedule?saved=validity#validity");
 
-        return new RazorComponentResult<ValidityPage>(new { Seat = seat, Typed = typed, Errors = errors }).WithStatus(errors);
+        var settings = await validity.ReadSettingsAsync(id, cancellationToken);
+        return new RazorComponentResult<ValidityPage>(new { Seat = seat, Settings = settings, Typed = typed, Errors = errors })
+            .WithStatus(errors);
     }
 }

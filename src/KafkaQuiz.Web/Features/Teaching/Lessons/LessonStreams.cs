@@ -11,7 +11,8 @@ namespace KafkaQuiz.Web.Features.Teaching.Lessons;
 
 /// <summary>Sends a learner's panel (js/lesson-panel.js) on connecting and after each change of the lesson.</summary>
 internal sealed class LessonStreams(
-    LessonWatch watch, ReadOwnLesson lessons, PollWarmUp warmUp, TimeProvider time, IHostApplicationLifetime lifetime)
+    LessonWatch watch, ReadOwnLesson lessons, PollWarmUp warmUp, SessionCookie sessions, TimeProvider time,
+    IHostApplicationLifetime lifetime)
 {
     public EventStream Open(HttpContext http, Guid classId) => new(FollowAsync(http, classId), time);
 
@@ -20,7 +21,6 @@ internal sealed class LessonStreams(
     {
         // An open page must not keep the server from stopping.
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, lifetime.ApplicationStopping);
-        var sessions = http.RequestServices.GetRequiredService<SessionCookie>();
         string sent = "";
         do
         {

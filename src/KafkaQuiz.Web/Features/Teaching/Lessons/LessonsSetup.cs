@@ -15,7 +15,7 @@ internal static class LessonsSetup
         services.AddSingleton<ReadOwnLesson>().AddSingleton<AnswerPoll>().AddHostedService<AbandonedPollsTimer>();
         services.AddScoped<LeadLesson>().AddScoped<PlayScene>().AddScoped<LessonCatalog>().AddScoped<ReopenWork>();
         services.AddScoped<ReadProjection>().AddScoped<ReadLabProgress>().AddScoped<ReadExamBoard>().AddScoped<AnonymousClusters>();
-        services.AddScoped<IPersonalData, LessonAnswersOfUser>();
+        services.AddScoped<ShowProjection>().AddScoped<IPersonalData, LessonAnswersOfUser>();
         services.AddPagePart<ClassTools, PresentButton>();
     }
 

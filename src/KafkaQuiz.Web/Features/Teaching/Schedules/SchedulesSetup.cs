@@ -9,7 +9,8 @@ internal static class SchedulesSetup
 {
     public static void AddSchedules(this IServiceCollection services) =>
         services.AddScoped<ReadSchedule>().AddScoped<ApplyPlan>().AddScoped<ChangeDates>().AddScoped<ShiftDates>()
-            .AddScoped<DeleteAssignments>().AddScoped<EditWorkList>().AddScoped<AssignOwnLabs>().AddScoped<ShowPlan>();
+            .AddScoped<DeleteAssignments>().AddScoped<EditWorkList>().AddScoped<AssignOwnLabs>().AddScoped<ShowPlan>()
+            .AddScoped<ReadScheduleDetails>();
 
     public static void MapSchedulePages(this IEndpointRouteBuilder site) => SchedulePages.Map(ClassPages.MapGroup(site));
 

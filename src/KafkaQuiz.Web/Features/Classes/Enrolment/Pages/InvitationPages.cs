@@ -5,6 +5,7 @@ using KafkaQuiz.Web.Features.Accounts.SigningUp;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
+using KafkaQuiz.Web.Features.Teaching.Learners;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -30,25 +31,25 @@ internal static class InvitationPages
     }
 
     private static async Task<IResult> IssueCodesAsync(
-        HttpContext http, Guid id, IFormCollection form, PersonalCodes codes, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, PersonalCodes codes, LearnerPages learners, CancellationToken cancellationToken)
     {
         var chosen = form["to"] == Chosen ? LivePages.Members(form) : null;
         return await codes.IssueAsync(http.User, id, chosen, cancellationToken) switch
         {
             { Value: { } issued } => new RazorComponentResult<PersonalCodesPage>(new { ClassId = id, Issued = issued }),
-            { Errors: { } errors } => await MemberPages.RefuseAsync(http, id, errors),
+            { Errors: { } errors } => await learners.ListAsync(http, id, errors),
             _ => TypedResults.NotFound(),
         };
     }
 
     private static async Task<IResult> InviteAsync(
-        HttpContext http, Guid id, IFormCollection form, InviteMembers invite, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, InviteMembers invite, LearnerPages learners, CancellationToken cancellationToken)
     {
         var chosen = form["to"] == Chosen ? LivePages.Members(form) : null;
         return await invite.HandleAsync(http, id, chosen, cancellationToken) switch
         {
             { Value: { } invited } => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{LearnersLink.Details(id)}&invited={invited.Sent}&later={invited.Later}")),
-            { Errors: { } errors } => await MemberPages.RefuseAsync(http, id, errors),
+            { Errors: { } errors } => await learners.ListAsync(http, id, errors),
             _ => TypedResults.NotFound(),
         };
     }

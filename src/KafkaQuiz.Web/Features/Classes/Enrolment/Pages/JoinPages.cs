@@ -1,12 +1,8 @@
-using KafkaQuiz.Data.Lessons;
-using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Accounts.SigningUp;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
-using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using KafkaQuiz.Web.Platform.Layout;
 using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
@@ -36,39 +32,34 @@ internal static class JoinPages
             : NoSuchCode(code);
     }
 
-    private static async Task<IResult> ShowInvitationAsync(HttpContext http, string code, JoinClass join, CancellationToken cancellationToken) =>
+    private static async Task<IResult> ShowInvitationAsync(
+        HttpContext http, string code, JoinClass join, FindLanding landing, CancellationToken cancellationToken) =>
         await join.FindAsync(http.User, code, cancellationToken) switch
         {
             null => NoSuchCode(code),
-            { IsMember: true } invitation => TypedResults.LocalRedirect(await FindLandingAsync(http, invitation.Class.Id)),
+            { IsMember: true } invitation => TypedResults.LocalRedirect(await landing.HandleAsync(invitation.Class.Id, cancellationToken)),
             var invitation => new RazorComponentResult<InvitationPage>(new { Invitation = invitation, Errors = new FormErrors() }),
         };
 
-    private static async Task<IResult> JoinAsync(HttpContext http, string code, IFormCollection form, JoinClass join, CancellationToken cancellationToken)
+    private static async Task<IResult> JoinAsync(
+        HttpContext http, string code, IFormCollection form, JoinClass join, FindLanding landing, CancellationToken cancellationToken)
     {
         if (!http.User.HasAccount()) return TypedResults.LocalRedirect("/sign-up?returnUrl=" + Uri.EscapeDataString($"/join/{Uri.EscapeDataString(code)}"));
         var joined = await join.HandleAsync(http.User, code, form["studentNumber"], new(form[Agreement.Field], IsAsked: true), cancellationToken);
-        if (joined.Value is { } classroom) return new SeeOther(await FindLandingAsync(http, classroom.Id));
+        if (joined.Value is { } classroom) return new SeeOther(await landing.HandleAsync(classroom.Id, cancellationToken));
         return joined.Errors is { } errors && await join.FindAsync(http.User, code, cancellationToken) is { } invitation
             ? ShowErrors(invitation, form, errors)
             : NoSuchCode(code);
     }
 
     private static async Task<IResult> SignUpAndJoinAsync(
-        HttpContext http, string code, IFormCollection form, SignUp signUp, JoinClass join, CancellationToken cancellationToken)
+        HttpContext http, string code, IFormCollection form, SignUp signUp, JoinClass join, FindLanding landing,
+        CancellationToken cancellationToken)
     {
         if (await join.FindAsync(http.User, code, cancellationToken) is not { } invitation) return NoSuchCode(code);
         var errors = await JoinWithNewAccount.SignUpAsync(http, form, signUp, cancellationToken);
-        return errors.Count > 0 ? ShowErrors(invitation, form, errors) : await JoinAsync(http, code, form, join, cancellationToken);
-    }
-
-    /// <summary>Whoever scans the projector's code during a lesson wants to take part in it.</summary>
-    private static async Task<string> FindLandingAsync(HttpContext http, Guid classId)
-    {
-        var reader = http.RequestServices.GetRequiredService<IDatabaseReader>();
-        var lesson = await reader.ReadLatestAsync(state => LessonReads.FindAsync(state, classId), http.RequestAborted);
-        var now = http.RequestServices.GetRequiredService<TimeProvider>().GetUtcNow();
-        return lesson?.IsOpenToLearners(now) == true ? ClassLink.LessonAddress(classId) : ClassPages.Address(classId);
+        if (errors.Count > 0) return ShowErrors(invitation, form, errors);
+        return await JoinAsync(http, code, form, join, landing, cancellationToken);
     }
 
     private static RazorComponentResult ShowErrors(Invitation invitation, IFormCollection form, FormErrors errors) =>

@@ -15,10 +15,6 @@ internal static class MemberPages
         classes.MapPost("{id:guid}/members/{member:guid}/restore", RestoreAsync);
     }
 
-    /// <summary>The Learners tab, saying why a form was refused.</summary>
-    internal static Task<IResult> RefuseAsync(HttpContext http, Guid id, FormErrors errors) =>
-        http.RequestServices.GetRequiredService<LearnerPages>().ListAsync(http, id, errors);
-
     internal static MemberForm ReadMember(IFormCollection form) => new(form["role"], form["name"], form["studentNumber"], form["department"], form["group"])
     {
         Team = form["team"],
@@ -36,10 +32,11 @@ internal static class MemberPages
             _ => TypedResults.NotFound(),
         };
 
-    private static async Task<IResult> RemoveAsync(HttpContext http, Guid id, Guid member, ChangeMember change, CancellationToken cancellationToken)
+    private static async Task<IResult> RemoveAsync(
+        HttpContext http, Guid id, Guid member, ChangeMember change, LearnerPages pages, CancellationToken cancellationToken)
     {
         var removed = await change.RemoveAsync(http.User, id, member, removed: true, cancellationToken);
-        return removed.Errors is { } errors ? await RefuseAsync(http, id, errors) : ClassPages.Done(removed, LearnersLink.Details(id));
+        return removed.Errors is { } errors ? await pages.ListAsync(http, id, errors) : ClassPages.Done(removed, LearnersLink.Details(id));
     }
 
     private static async Task<IResult> RestoreAsync(HttpContext http, Guid id, Guid member, ChangeMember change, CancellationToken cancellationToken) =>

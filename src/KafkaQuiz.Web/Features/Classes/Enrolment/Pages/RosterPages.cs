@@ -54,8 +54,7 @@ internal static class RosterPages
     {
         var http = call.HttpContext;
         if (!http.Request.HasFormContentType || !SheetChoice.NeedsNewPreview(http.Request.Form)) return await next(call);
-        var import = http.RequestServices.GetRequiredService<ImportRoster>();
-        var access = http.RequestServices.GetRequiredService<ClassAccess>();
+        var (import, access) = (call.Arguments.OfType<ImportRoster>().Single(), call.Arguments.OfType<ClassAccess>().Single());
         return await PreviewAsync(http, call.Arguments.OfType<Guid>().Single(), http.Request.Form, import, access, http.RequestAborted);
     }
 

@@ -33,8 +33,9 @@ internal static class FinishPages
     private static Task<IResult> ShowAsync(HttpContext http, Guid id, ReadFinishState reader) => RenderAsync(http, id, reader, new(), []);
 
     private static async Task<IResult> CloseAsync(
-        HttpContext http, Guid id, IFormCollection form, CloseClassWork close, CancellationToken cancellationToken) =>
-        await RespondAsync(http, id, await close.HandleAsync(http.User, id, form["endEarly"] == "1", cancellationToken));
+        HttpContext http, Guid id, IFormCollection form, CloseClassWork close, ReadFinishState reader,
+        CancellationToken cancellationToken) =>
+        await RespondAsync(http, id, reader, await close.HandleAsync(http.User, id, form["endEarly"] == "1", cancellationToken));
 
     private static async Task<IResult> FinishAsync(
         HttpContext http, Guid id, IFormCollection form, FinishClass finish, ReadFinishState reader, CancellationToken cancellationToken)
@@ -67,32 +68,34 @@ internal static class FinishPages
     }
 
     private static async Task<IResult> LeaveOutAsync(
-        HttpContext http, Guid id, IFormCollection form, LeaveOutWork leaveOut, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, LeaveOutWork leaveOut, ReadFinishState reader, CancellationToken cancellationToken)
     {
         var answer = await leaveOut.HandleAsync(http.User, id, ReadIds(form, "assignment"), form["countAgain"] == "1", cancellationToken);
-        return await RespondAsync(http, id, answer);
+        return await RespondAsync(http, id, reader, answer);
     }
 
     private static async Task<IResult> MergeAsync(
-        HttpContext http, Guid id, IFormCollection form, ReviewRoster roster, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, ReviewRoster roster, ReadFinishState reader, CancellationToken cancellationToken)
     {
         var (member, other) = (ReadIds(form, "member").FirstOrDefault(), ReadIds(form, "other").FirstOrDefault());
         var answer = await roster.MergeAsync(http.User, id, member, other, form[RosterChanges.KeepField], cancellationToken);
-        return await RespondAsync(http, id, answer, $"?{MergedParameter}=1");
+        return await RespondAsync(http, id, reader, answer, $"?{MergedParameter}=1");
     }
 
     private static async Task<IResult> SetPassMarkAsync(
-        HttpContext http, Guid id, IFormCollection form, SetPassMark passMark, CancellationToken cancellationToken) =>
-        await RespondAsync(http, id, await passMark.HandleAsync(http.User, id, form["total"], cancellationToken), "#outcomes");
+        HttpContext http, Guid id, IFormCollection form, SetPassMark passMark, ReadFinishState reader,
+        CancellationToken cancellationToken) =>
+        await RespondAsync(http, id, reader, await passMark.HandleAsync(http.User, id, form["total"], cancellationToken), "#outcomes");
 
     /// <summary>Text that is no id becomes an empty one, which is refused as unknown.</summary>
     private static List<Guid> ReadIds(IFormCollection form, string name) =>
         [.. form[name].Select(typed => Guid.TryParse(typed, out var id) ? id : Guid.Empty)];
 
-    private static async Task<IResult> RespondAsync<T>(HttpContext http, Guid id, ClassAnswer<T> answer, string suffix = "")
+    private static async Task<IResult> RespondAsync<T>(
+        HttpContext http, Guid id, ReadFinishState reader, ClassAnswer<T> answer, string suffix = "")
     {
         if (answer.Errors is not { } errors) return answer.IsDone ? new SeeOther(Address(id) + suffix) : TypedResults.NotFound();
-        return await RenderAsync(http, id, http.RequestServices.GetRequiredService<ReadFinishState>(), new(), errors);
+        return await RenderAsync(http, id, reader, new(), errors);
     }
 
     private static async Task<IResult> RenderAsync(

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Completion;
+using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Completion.Blocked;
@@ -42,21 +43,30 @@ internal static class ClassCompletionPages
         (await revoke.RestoreAsync(http.User, id, member, cancellationToken)).Value is null ? TypedResults.NotFound() : new SeeOther(LearnersLink.OfMember(id, member) + "#completion");
 
     /// <summary>The certificate stands on the page of the class. Whoever cannot open that any more has it here.</summary>
-    private static async Task<IResult> ShowCertificateAsync(HttpContext http, Guid id, OwnClassCompletion own, CancellationToken cancellationToken) =>
+    private static async Task<IResult> ShowCertificateAsync(
+        HttpContext http, Guid id, OwnClassCompletion own, CertificateNames names, CancellationToken cancellationToken) =>
         await own.FindKeptAsync(http.User, id, cancellationToken) is (var completion, var certificate)
-            ? KeptPage(completion, certificate, null, [])
+            ? await ShowKeptAsync(http, names, completion, certificate, null, [])
             : TypedResults.LocalRedirect(ClassPages.Address(id) + "#certificate");
 
-    private static async Task<IResult> IssueAsync(HttpContext http, Guid id, IFormCollection form, OwnClassCompletion own, CancellationToken cancellationToken)
+    private static async Task<IResult> IssueAsync(
+        HttpContext http, Guid id, IFormCollection form, OwnClassCompletion own, CertificateNames names,
+        CancellationToken cancellationToken)
     {
         if (await own.IssueAsync(http.User, id, form["name"], cancellationToken) is not { } errors) return TypedResults.NotFound();
         if (await own.FindKeptAsync(http.User, id, cancellationToken) is (var completion, var certificate))
-            return errors.Count == 0 ? new SeeOther(CertificatePath(id)) : KeptPage(completion, certificate, form["name"].ToString(), errors);
+        {
+            return errors.Count == 0
+                ? new SeeOther(CertificatePath(id))
+                : await ShowKeptAsync(http, names, completion, certificate, form["name"].ToString(), errors);
+        }
+
         if (errors.Count == 0) return new SeeOther(ClassPages.Address(id) + "#certificate");
         var found = (await own.HandleAsync(http.User, id, cancellationToken))!;
         return new RazorComponentResult<NamePage>(new
         {
             Own = found.Certificate,
+            RosterName = await names.SuggestForFormAsync(http.User, id, found.Certificate, cancellationToken),
             Errors = errors,
             Typed = form["name"].ToString(),
             Address = CertificatePath(id),
@@ -64,10 +74,13 @@ internal static class ClassCompletionPages
         }).WithStatus(errors);
     }
 
-    private static RazorComponentResult KeptPage(CompletedCourse completion, IssuedCertificate? certificate, string? typed, FormErrors errors) =>
+    private static async Task<IResult> ShowKeptAsync(
+        HttpContext http, CertificateNames names, CompletedCourse completion, IssuedCertificate? certificate, string? typed,
+        FormErrors errors) =>
         new RazorComponentResult<NamePage>(new
         {
             Own = certificate,
+            RosterName = await names.SuggestForFormAsync(http.User, completion.ClassId, certificate, http.RequestAborted),
             Errors = errors,
             Typed = typed,
             Address = CertificatePath(completion.ClassId!.Value),

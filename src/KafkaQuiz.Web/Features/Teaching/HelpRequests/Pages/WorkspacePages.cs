@@ -2,6 +2,7 @@ using System.Net.ServerSentEvents;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Exams.Live;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
+using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Relay;
@@ -31,10 +32,12 @@ internal static class WorkspacePages
     public static string Address(Guid id, Guid member, Guid session) => LivePages.LabAddress(id, member, session) + "/workspace";
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, Guid id, Guid member, Guid session, SeeWorkspace see, CancellationToken cancellationToken) =>
-        await see.HandleAsync(http.User, id, member, session, cancellationToken) is { } seen
-            ? new RazorComponentResult<SeenWorkspacePage>(new { Seen = seen })
-            : TypedResults.NotFound();
+        HttpContext http, Guid id, Guid member, Guid session, SeeWorkspace see, FindLogAddress logs, CancellationToken cancellationToken)
+    {
+        if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is not { } seen) return TypedResults.NotFound();
+        string? workLog = await logs.HandleAsync(seen.Lab.Entry.Member, seen.Lab.Run, cancellationToken);
+        return new RazorComponentResult<SeenWorkspacePage>(new { Seen = seen, WorkLog = workLog });
+    }
 
     private static async Task<IResult> ReplyAsync(
         HttpContext http,
@@ -64,6 +67,7 @@ internal static class WorkspacePages
         Guid member,
         Guid session,
         SeeWorkspace see,
+        Scoped<SeeWorkspace> seeAgain,
         LiveStream stream,
         RelayHub relays,
         RelayBenches relayed,
@@ -80,9 +84,8 @@ internal static class WorkspacePages
         return stream.Of(async () =>
         {
             // Access is checked for every update, because the assignment may close and the learner may leave while the page is open.
-            await using var scope = http.RequestServices.CreateAsyncScope();
-            var again = scope.ServiceProvider.GetRequiredService<SeeWorkspace>();
-            var seen = await again.HandleAsync(http.User, id, member, session, CancellationToken.None) ?? hidden;
+            var seen = await seeAgain.RunAsync(again => again.HandleAsync(http.User, id, member, session, CancellationToken.None))
+                ?? hidden;
             if (seen.IsShared && relayed.Find(session) is { } bench)
             {
                 if (time.GetUtcNow() - surveyed.TakenAt >= RelayPictureInterval)

@@ -17,28 +17,31 @@ internal static class LessonPages
     public static void Map(IEndpointRouteBuilder site)
     {
         var classes = ClassPages.MapGroup(site);
-        classes.MapGet("{id:guid}/lesson", (HttpContext http, Guid id) => ShowAsync(http, id, [], refused: null));
+        classes.MapGet("{id:guid}/lesson", (HttpContext http, Guid id, ClassAccess access, ReadOwnLesson read) =>
+            ShowAsync(http, id, access, read, [], refused: null));
         classes.MapPost("{id:guid}/lesson", AnswerAsync);
         classes.MapGet("{id:guid}/lesson/panel", ShowPanelAsync);
         classes.MapGet("{id:guid}/lesson/changes", FollowAsync);
     }
 
-    private static async Task<IResult> ShowAsync(HttpContext http, Guid id, FormErrors errors, Response? refused)
+    private static async Task<IResult> ShowAsync(
+        HttpContext http, Guid id, ClassAccess access, ReadOwnLesson read, FormErrors errors, Response? refused)
     {
-        var services = http.RequestServices;
-        var seat = await services.GetRequiredService<ClassAccess>().FindAsync(http.User, id, ClassAct.See, http.RequestAborted);
+        var seat = await access.FindAsync(http.User, id, ClassAct.See, http.RequestAborted);
         if (seat is null) return TypedResults.NotFound();
         if (seat.IsStaff) return new SeeOther(PresentPages.Address(id));
 
-        var own = await services.GetRequiredService<ReadOwnLesson>().HandleAsync(http.User.UserId(), id, http.RequestAborted);
+        var own = await read.HandleAsync(http.User.UserId(), id, http.RequestAborted);
         if (own is null) return new SeeOther(ClassLink.Address(id));
         if (refused is not null && own.Poll is { Phase: PollPhase.Open } poll)
             own = own with { Poll = poll with { Item = poll.Item with { Response = refused, Sequence = 0 } } };
         return new RazorComponentResult<LessonPage>(new { ClassName = seat.Class.Name, Own = own, Errors = errors }).WithStatus(errors);
     }
 
+    /// <summary>A whole room answers at once, so only a refusal pays for a database context.</summary>
     private static async Task<IResult> AnswerAsync(
-        HttpContext http, Guid id, IFormCollection form, AnswerPoll answerPoll, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, AnswerPoll answerPoll, Scoped<ClassAccess> classes, ReadOwnLesson read,
+        CancellationToken cancellationToken)
     {
         Guid? poll = Guid.TryParse(form["poll"], out var parsed) ? parsed : null;
         var response = QuestionForm.Given(form, OwnPoll.Position);
@@ -46,7 +49,7 @@ internal static class LessonPages
         if (http.Request.Headers.ContainsKey("X-Quiet")) return answer.ToApi();
         if (answer.IsDone) return new SeeOther(ClassLink.LessonAddress(id));
         return answer.Errors is { } errors
-            ? await ShowAsync(http, id, errors, errors.ContainsKey("response") ? response : null)
+            ? await classes.RunAsync(access => ShowAsync(http, id, access, read, errors, errors.ContainsKey("response") ? response : null))
             : TypedResults.NotFound();
     }
 

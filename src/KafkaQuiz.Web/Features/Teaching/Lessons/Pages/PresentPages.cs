@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Exams.Live;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons.Pages;
 
@@ -17,7 +16,7 @@ internal static class PresentPages
     public static void Map(IEndpointRouteBuilder site)
     {
         var classes = ClassPages.MapGroup(site);
-        classes.MapGet("{id:guid}/present", (HttpContext http, Guid id) => ShowAsync(http, id, []));
+        classes.MapGet("{id:guid}/present", (HttpContext http, Guid id, ShowProjection page) => page.HandleAsync(http, id, []));
         classes.MapPost("{id:guid}/present", LeadAsync);
         classes.MapPost("{id:guid}/present/scene", PlayAsync).WithMetadata(AtBench.Playground).RequireRateLimiting(RateLimits.Costly);
         classes.MapPost("{id:guid}/present/announcements/{assignment:guid}", AnnounceAsync).TakeOnce();
@@ -29,48 +28,34 @@ internal static class PresentPages
 
     public static bool IsPresenterView(HttpRequest request) => request.Query["view"] == "presenter";
 
-    private static async Task<IResult> ShowAsync(HttpContext http, Guid id, FormErrors errors)
-    {
-        var (services, query) = (http.RequestServices, http.Request.Query);
-        var shown = await services.GetRequiredService<ReadProjection>().HandleAsync(http.User, id, http.RequestAborted);
-        if (shown is null) return TypedResults.NotFound();
-
-        // A bank's questions are private until they are asked, so the projector never lists them.
-        bool isPresenter = IsPresenterView(http.Request);
-        string? bank = isPresenter ? query["bank"].FirstOrDefault() : null;
-        string? search = bank is null ? null : query["search"].FirstOrDefault()?.Trim();
-        var menu = await services.GetRequiredService<LessonCatalog>()
-            .ReadMenuAsync(http.User, shown.Lesson, bank, search, http.RequestAborted);
-        return new RazorComponentResult<PresentPage>(new { Shown = shown, Menu = menu, IsPresenter = isPresenter, Errors = errors })
-            .WithStatus(errors);
-    }
-
     private static async Task<IResult> LeadAsync(
-        HttpContext http, Guid id, IFormCollection form, LeadLesson lead, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, LeadLesson lead, ShowProjection page, CancellationToken cancellationToken)
     {
         // A button has one value, such as "ask:4.3/idle-consumer".
         string[] pressed = form["do"].ToString().Split(':', 2);
         string[]? approved = form.ContainsKey("reviewed") ? [.. form["approved"].OfType<string>()] : null;
         var command = new LessonCommand(pressed[0], pressed.ElementAtOrDefault(1) ?? form["target"], form["text"], approved);
         var answer = await lead.HandleAsync(http.User, id, command, cancellationToken);
-        return await RespondAsync(http, id, answer, fragment: command.Action == "section" ? "#ask" : "");
+        return await RespondAsync(http, id, page, answer, fragment: command.Action == "section" ? "#ask" : "");
     }
 
     private static async Task<IResult> PlayAsync(
-        HttpContext http, Guid id, IFormCollection form, PlayScene play, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, PlayScene play, ShowProjection page, CancellationToken cancellationToken)
     {
         int? step = int.TryParse(form["step"], CultureInfo.InvariantCulture, out int index) ? index : null;
         var answer = await play.HandleAsync(http.User, id, new(form["scene"], step), SentId.ForNew(http), cancellationToken);
-        return await RespondAsync(http, id, answer);
+        return await RespondAsync(http, id, page, answer);
     }
 
     private static async Task<IResult> AnnounceAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, SendMessage send, CancellationToken cancellationToken) =>
-        await RespondAsync(http, id, await send.HandleAsync(http.User, id, assignment, new(null, form["text"]), cancellationToken));
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, SendMessage send, ShowProjection page,
+        CancellationToken cancellationToken) =>
+        await RespondAsync(http, id, page, await send.HandleAsync(http.User, id, assignment, new(null, form["text"]), cancellationToken));
 
-    private static async Task<IResult> RespondAsync<T>(HttpContext http, Guid id, ClassAnswer<T> answer, string fragment = "")
+    private static async Task<IResult> RespondAsync<T>(
+        HttpContext http, Guid id, ShowProjection page, ClassAnswer<T> answer, string fragment = "")
     {
         if (answer.IsDone) return new SeeOther(Address(id) + http.Request.QueryString + fragment);
-        return answer.Errors is { } errors ? await ShowAsync(http, id, errors) : TypedResults.NotFound();
+        return answer.Errors is { } errors ? await page.HandleAsync(http, id, errors) : TypedResults.NotFound();
     }
 }

@@ -30,12 +30,14 @@ internal static class SchedulePages
 
     private static async Task<IResult> ShowAsync(
         HttpContext http, Guid id, string? open, int? created, int? changed, int? deleted, ClassAccess access, ReadSchedule reader,
-        CancellationToken cancellationToken)
+        ShowPlan page, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken) is not { } seat) return TypedResults.NotFound();
+        var schedule = await reader.ReadAsync(seat, cancellationToken);
         return new RazorComponentResult<SchedulePage>(new
         {
-            Schedule = await reader.ReadAsync(seat, cancellationToken),
+            Schedule = schedule,
+            Details = await page.ReadDetailsAsync(http, schedule),
             Focus = open is null ? null : new PlanFocus(open),
             Created = created,
             Changed = changed,
@@ -49,6 +51,7 @@ internal static class SchedulePages
         IFormCollection form,
         ReadSchedule reader,
         EditWorkList edit,
+        ShowPlan page,
         CurrentCourse course,
         CancellationToken cancellationToken)
     {
@@ -63,17 +66,22 @@ internal static class SchedulePages
         var list = new DatesForm(typed["firstDay"], [.. dates]) { Items = WorkListFields.ReadItems(typed, schedule, course.Content) };
         var answer = await edit.HandleAsync(http.User, id, list, WorkListFields.ReadSettings(typed), cancellationToken);
         if (answer.Errors is not { } errors) return new SeeOther($"{Address(id)}?changed={answer.Value}");
-        return new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Typed = typed, Errors = errors }).WithStatus(errors);
+        return new LateResult(async () => new RazorComponentResult<SchedulePage>(
+            new { Schedule = schedule, Details = await page.ReadDetailsAsync(http, schedule), Typed = typed, Errors = errors })
+            .WithStatus(errors));
     }
 
     private static async Task<IResult> DeleteAsync(
-        HttpContext http, Guid id, IFormCollection form, ReadSchedule reader, DeleteAssignments delete, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, ReadSchedule reader, DeleteAssignments delete, ShowPlan page,
+        CancellationToken cancellationToken)
     {
         if (await reader.HandleAsync(http.User, id, cancellationToken) is not { } schedule) return TypedResults.NotFound();
         var selected = form["assignment"].Select(value => Guid.TryParse(value, out var parsed) ? parsed : Guid.Empty).ToHashSet();
         var answer = await delete.HandleAsync(http.User, id, selected, cancellationToken);
         if (answer.Errors is not { } errors) return new SeeOther($"{Address(id)}?deleted={answer.Value}");
-        return new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Selected = selected, Errors = errors }).WithStatus(errors);
+        var details = await page.ReadDetailsAsync(http, schedule);
+        return new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Details = details, Selected = selected, Errors = errors })
+            .WithStatus(errors);
     }
 
     private static async Task<IResult> ShowPlanAsync(
@@ -82,9 +90,11 @@ internal static class SchedulePages
         string? plan,
         string? firstDay,
         ReadSchedule reader,
+        ShowPlan page,
         CurrentCourse course,
         CancellationToken cancellationToken) =>
-        RenderPlan(await reader.HandleAsync(http.User, id, cancellationToken), new(plan, firstDay, null), course, []);
+        await RenderPlanAsync(
+            http, page, await reader.HandleAsync(http.User, id, cancellationToken), new(plan, firstDay, null), course, []);
 
     private static async Task<IResult> ApplyAsync(
         HttpContext http,
@@ -92,24 +102,34 @@ internal static class SchedulePages
         IFormCollection form,
         ApplyPlan apply,
         ReadSchedule reader,
+        ShowPlan page,
         CurrentCourse course,
         CancellationToken cancellationToken)
     {
         var typed = new PlanForm(form["plan"], form["firstDay"], form["existing"]);
         var answer = await apply.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther($"{Address(id)}?created={answer.Value}");
-        return RenderPlan(await reader.HandleAsync(http.User, id, cancellationToken), typed, course, answer.Errors ?? []);
+        var schedule = await reader.HandleAsync(http.User, id, cancellationToken);
+        return await RenderPlanAsync(http, page, schedule, typed, course, answer.Errors ?? []);
     }
 
-    private static IResult RenderPlan(ClassSchedule? schedule, PlanForm form, CurrentCourse course, FormErrors errors)
+    private static async Task<IResult> RenderPlanAsync(
+        HttpContext http, ShowPlan page, ClassSchedule? schedule, PlanForm form, CurrentCourse course, FormErrors errors)
     {
         if (schedule is null) return TypedResults.NotFound();
         var preview = form.Plan is null ? null : PlanPreview.Create(schedule, form.Plan, form.FirstDay, course.Content, errors);
         var focus = new PlanFocus(PlanFocus.Templates) { Errors = errors };
-        RazorComponentResult page = preview is null
-            ? new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Focus = focus, form.Plan, PlanStart = form.FirstDay })
+        RazorComponentResult result = preview is null
+            ? new RazorComponentResult<SchedulePage>(new
+            {
+                Schedule = schedule,
+                Details = await page.ReadDetailsAsync(http, schedule),
+                Focus = focus,
+                form.Plan,
+                PlanStart = form.FirstDay,
+            })
             : new RazorComponentResult<PlanPreviewPage>(new { Schedule = schedule, Preview = preview, Errors = errors });
-        return page.WithStatus(errors);
+        return result.WithStatus(errors);
     }
 
     private static async Task<IResult> ShowShiftAsync(

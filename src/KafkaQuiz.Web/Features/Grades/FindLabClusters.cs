@@ -12,7 +12,7 @@ namespace KafkaQuiz.Web.Features.Grades;
 /// <param name="Id">Kafka's cluster id; empty if the cluster reports none.</param>
 /// <param name="IsPractice">Whether it is a practice cluster that the learner connected as their own.</param>
 /// <param name="SharedWith">The other members of the class who were graded on the same cluster, in any lab.</param>
-internal sealed record LabCluster(string Id, bool IsPractice, IReadOnlyList<MemberEntry> SharedWith);
+public sealed record LabCluster(string Id, bool IsPractice, IReadOnlyList<MemberEntry> SharedWith);
 
 /// <summary>Tells the staff on which clusters a learner's lab was graded, and who else used them. It reads the stored evidence.</summary>
 internal sealed class FindLabClusters(KafkaQuizDbContext database, ClassMembers members)

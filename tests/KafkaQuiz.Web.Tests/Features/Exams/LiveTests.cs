@@ -7,7 +7,6 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Verdicts;
-using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Exams.Live;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Watching;
@@ -248,11 +247,7 @@ public sealed class LiveTests(ClassPeople people) : IClassFixture<ClassPeople>
         var made = await people.ClassAsync();
         var attempts = await CrowdAsync(made, Learners);
         var counted = new CountingReader(people.Site.Services.GetRequiredService<IDatabaseReader>());
-        using var boards = new LiveBoards(
-            counted,
-            people.Site.Services.GetRequiredService<CurrentCourse>(),
-            people.Site.Services.GetRequiredService<IServiceScopeFactory>(),
-            people.Site.Time);
+        using var boards = ActivatorUtilities.CreateInstance<LiveBoards>(people.Site.Services, counted, people.Site.Time);
 
         // Everything is read once, by portions.
         var board = await boards.OfAsync(made.Class.Id, made.Quiz.Id);

@@ -15,7 +15,7 @@ namespace KafkaQuiz.Web.Features.Exams.ExtraTime;
 /// <param name="ForEverybody">Whether it was given to everybody rather than to chosen learners.</param>
 /// <param name="Undone">Whether it was undone, and these members keep minutes that they were already using.</param>
 /// <param name="Members">Member ids.</param>
-internal sealed record ListedTimeGrant(
+public sealed record ListedTimeGrant(
     Guid Id, DateTimeOffset At, int Minutes, Guid? Sitting, bool ForEverybody, bool Undone, IReadOnlyList<Guid> Members);
 
 /// <summary>Lists the extra minutes in force at an assignment, newest first.</summary>

@@ -23,12 +23,13 @@ internal static class TimePages
 
     private static Task<IResult> ShowAsync(
         HttpContext http, Guid id, Guid assignment, int? given, int? handedIn, ClassMembers members, AssignedWorks works,
-        CancellationToken cancellationToken) => PageAsync(
-        http, id, assignment, members, works, new([], null, null, null), "", [], GivenTime.From(given, handedIn), cancellationToken);
+        ListTimeGrants grants, CancellationToken cancellationToken) => PageAsync(
+        http, id, assignment, members, works, grants, new([], null, null, null), "", [], GivenTime.From(given, handedIn),
+        cancellationToken);
 
     private static async Task<IResult> GiveAsync(
         HttpContext http, Guid id, Guid assignment, IFormCollection form, GiveTime give, ClassMembers members, AssignedWorks works,
-        ReadLive live, CancellationToken cancellationToken)
+        ListTimeGrants grants, ReadLive live, CancellationToken cancellationToken)
     {
         if (await members.HandleAsync(http.User, id, cancellationToken) is not { } list) return TypedResults.NotFound();
         var (ids, groups) = (form["member"].ToHashSet(), form["group"].ToHashSet());
@@ -49,7 +50,8 @@ internal static class TimePages
         return await give.HandleAsync(http.User, id, assignment, asked, cancellationToken) switch
         {
             { IsDone: true, Value: { } given } => new SeeOther(WithOutcome(LivePages.Back(form, id, assignment, http.Request.Path), given)),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, members, works, asked, typed, errors, null, cancellationToken),
+            { Errors: { } errors } =>
+                await PageAsync(http, id, assignment, members, works, grants, asked, typed, errors, null, cancellationToken),
             _ => TypedResults.NotFound(),
         };
     }
@@ -63,14 +65,15 @@ internal static class TimePages
         });
 
     private static async Task<IResult> PageAsync(
-        HttpContext http, Guid id, Guid assignment, ClassMembers members, AssignedWorks works, TimeForm form, string minutes,
-        FormErrors errors, GivenTime? given, CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, Guid assignment, ClassMembers members, AssignedWorks works, ListTimeGrants grants, TimeForm form,
+        string minutes, FormErrors errors, GivenTime? given, CancellationToken cancellationToken) =>
         await members.HandleAsync(http.User, id, cancellationToken) is { } list && await works.FindAsync(list.Seat, assignment, cancellationToken) is { } found
             ? new RazorComponentResult<TimePage>(new
             {
                 List = list,
                 Assignment = found,
                 Standings = await works.StandingsAsync(found, cancellationToken),
+                Grants = await grants.ReadAsync(found, member: null, cancellationToken),
                 Form = form,
                 Minutes = minutes,
                 Errors = errors,

@@ -8,6 +8,7 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
+using KafkaQuiz.Web.Platform.Host;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace KafkaQuiz.Web.Features.Exams.Live;
@@ -16,7 +17,9 @@ namespace KafkaQuiz.Web.Features.Exams.Live;
 /// The live tables of this node. Whoever looks at the same one shares its reads (<see cref="SharedRead{T}"/>), and of somebody's work only what was added since is read
 /// again. Who may look is asked by those who call.
 /// </summary>
-internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, IServiceScopeFactory scopes, TimeProvider time) : IDisposable
+internal sealed class LiveBoards(
+    IDatabaseReader reader, CurrentCourse course, Scoped<ClassMembers> members, Scoped<HelpQueue> help, Scoped<PublishedBanks> banks,
+    TimeProvider time) : IDisposable
 {
     /// <summary>How long a table is remembered that nobody looks at.</summary>
     private static readonly TimeSpan Kept = TimeSpan.FromMinutes(10);
@@ -29,7 +32,7 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
         {
             var board = await WithoutClaimedEntriesAsync(await ReadBoardAsync(known, classId, assignment));
             board = await WithHelpRequestsAsync(await WithWaitingRoomAsync(board));
-            return await WithSittingsAsync(board, known.Roll ??= new(reader, scopes));
+            return await WithSittingsAsync(board, known.Roll ??= new(reader, members));
         });
 
     /// <summary>Drops what was read, so that the page after a proctor's action shows its effect.</summary>
@@ -65,13 +68,13 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
     private async Task<LiveBoard?> WithoutClaimedEntriesAsync(LiveBoard? board)
     {
         if (board is null || board.Rows.All(row => row.State != LiveState.NotBegun)) return board;
-        await using var scope = scopes.CreateAsyncScope();
-        var members = scope.ServiceProvider.GetRequiredService<ClassMembers>();
         var classId = board.Assignment.ClassId;
-        if (await members.CountAwaitingApprovalAsync(classId, CancellationToken.None) == 0) return board;
+        var entries = await members.RunAsync(async read => await read.CountAwaitingApprovalAsync(classId, CancellationToken.None) == 0
+            ? null
+            : await read.OfAsync(classId, CancellationToken.None));
+        if (entries is null) return board;
 
         var onBoard = board.Rows.Select(row => row.Member).ToHashSet();
-        var entries = await members.OfAsync(classId, CancellationToken.None);
         var claimed = entries.Where(entry => onBoard.Contains(entry.Member.Id)).Select(entry => entry.ClaimedEntry?.Id).ToHashSet();
         var byClaim = board.Rows.ToLookup(row => claimed.Contains(row.Member));
         return board with { Rows = [.. byClaim[false]], ClaimedRows = [.. byClaim[true]] };
@@ -99,8 +102,7 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
     private async Task<LiveBoard?> WithHelpRequestsAsync(LiveBoard? board)
     {
         if (board is not { IsLab: true }) return board;
-        await using var scope = scopes.CreateAsyncScope();
-        var asking = await scope.ServiceProvider.GetRequiredService<HelpQueue>().FindAskingAsync(board.Assignment, CancellationToken.None);
+        var asking = await help.RunAsync(queue => queue.FindAskingAsync(board.Assignment, CancellationToken.None));
         if (asking.Count == 0) return board;
 
         int allPlaces = Enum.GetValues<LiveState>().Length * board.Rows.Count;
@@ -127,11 +129,8 @@ internal sealed class LiveBoards(IDatabaseReader reader, CurrentCourse course, I
         return shown;
     }
 
-    private async Task<CourseContent> ReadOwnContentAsync(Guid classId)
-    {
-        await using var scope = scopes.CreateAsyncScope();
-        return await scope.ServiceProvider.GetRequiredService<PublishedBanks>().ForClassAsync(classId, CancellationToken.None);
-    }
+    private Task<CourseContent> ReadOwnContentAsync(Guid classId) =>
+        banks.RunAsync(published => published.ForClassAsync(classId, CancellationToken.None));
 
     private async ValueTask<LiveBoard?> ReadAsync(
         IReadTransaction state, KnownSteps known, Guid classId, Guid assignmentId, CourseContent content)

@@ -2,6 +2,7 @@ using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Exams.Sittings;
+using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Exams.Live;
 
@@ -9,7 +10,7 @@ namespace KafkaQuiz.Web.Features.Exams.Live;
 /// An exam's roll for its live view. Answers arrive every second and do not change it, so it is read again only when somebody has
 /// joined, started, handed in or got more time, or after a few seconds.
 /// </summary>
-internal sealed class LiveRoll(IDatabaseReader reader, IServiceScopeFactory scopes)
+internal sealed class LiveRoll(IDatabaseReader reader, Scoped<ClassMembers> members)
 {
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
 
@@ -27,8 +28,7 @@ internal sealed class LiveRoll(IDatabaseReader reader, IServiceScopeFactory scop
         bool isStale = board.At >= _expiresAt || attempts.Count != _attempts.Count || exam.Sittings != _roll?.Exam.Sittings;
         if (isStale)
         {
-            await using var scope = scopes.CreateAsyncScope();
-            _members = await scope.ServiceProvider.GetRequiredService<ClassMembers>().OfAsync(exam.ClassId, CancellationToken.None);
+            _members = await members.RunAsync(read => read.OfAsync(exam.ClassId, CancellationToken.None));
             _expiresAt = board.At + MaxAge;
         }
 

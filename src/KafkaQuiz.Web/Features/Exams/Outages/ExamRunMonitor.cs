@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -15,7 +16,8 @@ internal sealed class ExamRunMonitor(
     PracticeBenches benches,
     OutageCounter outages,
     IDurableWriter writer,
-    IServiceScopeFactory scopes,
+    Scoped<ExtendExams> extensions,
+    IDatabaseEngine engine,
     IHostApplicationLifetime lifetime,
     TimeProvider time,
     ILogger<ExamRunMonitor> log) : BackgroundService
@@ -73,7 +75,7 @@ internal sealed class ExamRunMonitor(
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
-            if (!_isFailing) log.LogWarning(scopes.Traced(fault), "Runs in practical exams cannot be recorded: {Fault}", fault.Reason());
+            if (!_isFailing) log.LogWarning(engine.Traced(fault), "Runs in practical exams cannot be recorded: {Fault}", fault.Reason());
             _isFailing = true;
         }
     }
@@ -110,11 +112,9 @@ internal sealed class ExamRunMonitor(
         var changed = _runs.Values.Where(run => !run.IsSettled && (!run.WasMarked || run.CanBeSettled)).ToList();
         if (changed.Count > 0 || _nodeLostAt is not null)
         {
-            await using var scope = scopes.CreateAsyncScope();
-            var extend = scope.ServiceProvider.GetRequiredService<ExtendExams>();
-            int extended = await writer.WriteAsync(
+            int extended = await extensions.RunAsync(extend => writer.WriteAsync(
                 async database => await extend.HandleRunsAsync(database, await WriteMarkersAsync(database, changed), time.GetUtcNow()),
-                CancellationToken.None);
+                CancellationToken.None));
             if (extended > 0) log.LogInformation("{Count} practical exams got time to repeat a run that an outage interrupted", extended);
         }
 

@@ -1,4 +1,5 @@
 using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
@@ -19,7 +20,8 @@ internal sealed record HeartbeatTolerance(TimeSpan MaxGap)
 /// happens once.
 /// </summary>
 internal sealed class LostTime(
-    IServiceScopeFactory scopes,
+    IDatabaseEngine engine,
+    Scoped<ExtendExams> extensions,
     IDatabaseReader reader,
     IDurableWriter writer,
     HeartbeatTolerance tolerance,
@@ -96,7 +98,7 @@ internal sealed class LostTime(
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
             if (logsFailure && !cancellationToken.IsCancellationRequested)
-                log.LogWarning(scopes.Traced(fault), "The heartbeat cannot be saved; exams will get this time back: {Fault}", fault.Reason());
+                log.LogWarning(engine.Traced(fault), "The heartbeat cannot be saved; exams will get this time back: {Fault}", fault.Reason());
             return false;
         }
     }
@@ -147,8 +149,7 @@ internal sealed class LostTime(
 
     private async Task CloseGapAsync(TimeSpan maxGap)
     {
-        await using var scope = scopes.CreateAsyncScope();
-        var (extended, since) = await writer.WriteAsync(
+        var (extended, since) = await extensions.RunAsync(extend => writer.WriteAsync(
             async database =>
             {
                 var now = time.GetUtcNow();
@@ -156,9 +157,9 @@ internal sealed class LostTime(
                 await DutyStatements.SetAsync(database, HeartbeatRow, now);
                 // Another node may have been quicker.
                 if (now - last <= maxGap) return (0, last);
-                return (await scope.ServiceProvider.GetRequiredService<ExtendExams>().HandleAsync(database, running, last, now), last);
+                return (await extend.HandleAsync(database, running, last, now), last);
             },
-            CancellationToken.None);
+            CancellationToken.None));
         if (extended > 0) log.LogInformation("{Count} running attempts got back the time of an outage that began at {Since}", extended, since);
     }
 

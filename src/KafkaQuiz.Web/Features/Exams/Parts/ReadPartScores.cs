@@ -14,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Exams.Parts;
 /// <param name="Weight">Its share of the exam, beside the weights of the other labs.</param>
 /// <param name="Score">Its best score in the attempt that counts, 0 to 100.</param>
 /// <param name="Evaluation">The grading with that score; null if the lab was never graded.</param>
-internal sealed record PartScoreJson(string Lab, string Title, int Weight, decimal Score, Guid? Evaluation);
+public sealed record PartScoreJson(string Lab, string Title, int Weight, decimal Score, Guid? Evaluation);
 
 /// <summary>Breaks the result of a practical exam down by lab.</summary>
 internal sealed class ReadPartScores(ContextReader reader, PublishedBanks banks)

@@ -39,11 +39,11 @@ internal static class WaitingRoomEndpoints
         + (string.IsNullOrEmpty(pass) ? "" : $"?{PassField}={Uri.EscapeDataString(pass)}");
 
     /// <summary>Leads a learner who pressed the room's start button too early back to the room; otherwise null.</summary>
-    public static async Task<IResult?> BackIfEarlyAsync(HttpContext http, Guid classId, Guid assignment, IFormCollection form)
+    public static async Task<IResult?> BackIfEarlyAsync(
+        HttpContext http, Guid classId, Guid assignment, IFormCollection form, Scoped<WaitingRoom> rooms)
     {
         if (!form.ContainsKey(PassField)) return null;
-        var room = http.RequestServices.GetRequiredService<WaitingRoom>();
-        var found = await room.FindAsync(http.User, classId, assignment, http.RequestAborted);
+        var found = await rooms.RunAsync(room => room.FindAsync(http.User, classId, assignment, http.RequestAborted));
         return found.Value is { } work && WaitingRoom.IsOpen(work)
             ? new SeeOther($"{Address(classId, assignment, form[PassField])}#{WaitingRoomPage.Early}")
             : null;
@@ -85,14 +85,15 @@ internal static class WaitingRoomEndpoints
 
     private static async Task<IResult> FollowAsync(
         HttpContext http, Guid id, Guid assignment, string? pass, WaitingRoom room, WaitingRoomPasses passes, WaitingRoomPresence presence,
-        ClockStreams streams, CancellationToken cancellationToken)
+        Scoped<WaitingRoom> rooms, ClockStreams streams, CancellationToken cancellationToken)
     {
         var user = http.User;
         if ((await room.FindAsync(user, id, assignment, cancellationToken)).Value is not { } work) return TypedResults.NotFound();
         if (room.Enter(work, passes.Read(user, assignment, pass)) is not null) return TypedResults.NotFound();
 
         var member = work.Seat.Member!.Id;
-        var clock = new FollowedClock(assignment, member, (services, cancel) => ReadTimeAsync(services, user, id, assignment, cancel))
+        var clock = new FollowedClock(
+            assignment, member, (_, cancel) => rooms.RunAsync(again => ReadTimeAsync(again, user, id, assignment, cancel)))
         {
             OnConnected = () => presence.Renew(assignment, member),
         };
@@ -100,9 +101,8 @@ internal static class WaitingRoomEndpoints
     }
 
     private static async Task<object?> ReadTimeAsync(
-        IServiceProvider services, ClaimsPrincipal user, Guid classId, Guid assignment, CancellationToken cancellationToken)
+        WaitingRoom room, ClaimsPrincipal user, Guid classId, Guid assignment, CancellationToken cancellationToken)
     {
-        var room = services.GetRequiredService<WaitingRoom>();
         var found = await room.FindAsync(user, classId, assignment, cancellationToken);
         return found.Value is { } work ? await room.ReadTimeAsync(user, work, cancellationToken) : null;
     }

@@ -1,11 +1,10 @@
 using System.Globalization;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Counting;
-using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Labs.Programs;
-using KafkaQuiz.Web.Features.Labs.WorkLogs;
+using KafkaQuiz.Web.Features.Teaching.Learners;
 using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -26,63 +25,54 @@ internal static class GradePages
     }
 
     private static async Task<IResult> ShowWorkAsync(
-        HttpContext http, Guid id, Guid assignment, Guid member, Guid? grading, MemberWork work, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, Guid member, Guid? grading, MemberWork work, ReadWorkDetails details,
+        ProgramSources sources, CancellationToken cancellationToken)
     {
-        if (grading is null) return await WorkAsync(http, id, assignment, member, work, null, null, [], cancellationToken);
+        if (grading is null) return await WorkAsync(http, id, assignment, member, work, details, null, []);
 
         var evidence = await work.EvidenceAsync(http.User, id, assignment, member, grading.Value, cancellationToken);
         if (evidence is not (var view, var run, var verdict, var found)) return TypedResults.NotFound();
-        bool showsSource = MemberWork.ShowsSource(http.User, view, found);
-        string? source = showsSource ? await http.RequestServices.GetRequiredService<ProgramSources>().FindAsync(found, cancellationToken) : null;
-        return await RenderWorkAsync(http, view, work, null, null, [], new ShownGrading(run, verdict, source));
+        string? source = MemberWork.ShowsSource(http.User, view, found) ? await sources.FindAsync(found, cancellationToken) : null;
+        return await RenderWorkAsync(http, view, details, null, [], new ShownGrading(run, verdict, source));
     }
 
     private static async Task<IResult> WorkAsync(
-        HttpContext http, Guid id, Guid assignment, Guid member, MemberWork work, DecisionForm? typed, IFormCollection? form, FormErrors errors, CancellationToken cancellationToken) =>
-        await work.HandleAsync(http.User, id, assignment, member, cancellationToken) is { } view
-            ? await RenderWorkAsync(http, view, work, typed, form, errors, grading: null)
+        HttpContext http, Guid id, Guid assignment, Guid member, MemberWork work, ReadWorkDetails details, IFormCollection? form,
+        FormErrors errors) =>
+        await work.HandleAsync(http.User, id, assignment, member, http.RequestAborted) is { } view
+            ? await RenderWorkAsync(http, view, details, form, errors, grading: null)
             : TypedResults.NotFound();
 
     private static async Task<IResult> RenderWorkAsync(
-        HttpContext http, WorkView view, MemberWork work, DecisionForm? typed, IFormCollection? form, FormErrors errors, ShownGrading? grading) =>
+        HttpContext http, WorkView view, ReadWorkDetails details, IFormCollection? form, FormErrors errors, ShownGrading? grading) =>
         new RazorComponentResult<WorkPage>(new
         {
             View = view,
-            Typed = typed,
+            Details = await details.HandleAsync(view, http.RequestAborted),
+            Typed = form is null ? null : Read(form),
             Attempts = form?["moreAttempts"].ToString(),
             Minutes = form?["moreMinutes"].ToString(),
             Errors = errors,
             Grading = grading,
-            LogAddress = await FindLogAddressAsync(http, view),
-            Neighbours = await work.NeighboursAsync(view, http.RequestAborted),
         }).WithStatus(errors);
 
-    /// <returns>Null if the work has no log that the reader may see.</returns>
-    private static async Task<string?> FindLogAddressAsync(HttpContext http, WorkView view)
-    {
-        if (view.IsHeldBack) return null;
-        var member = view.Entry.Member;
-        var sessions = await http.RequestServices.GetRequiredService<AssignedSessions>()
-            .ListAsync(view.Assignment, member.Id, http.RequestAborted);
-        if (!view.Seat.IsStaff) return sessions.Count == 0 ? null : WorkLogEndpoints.Address(sessions[^1].LabId, sessions[^1].Id);
-        return sessions.Exists(session => !session.IsHidden) ? new LogAddress(member.ClassId, view.Assignment.Id, member.Id).LogPage : null;
-    }
-
     private static async Task<IResult> DecideAsync(
-        HttpContext http, Guid id, Guid assignment, Guid member, IFormCollection form, DecideGrade decide, MemberWork work, CancellationToken cancellationToken) =>
+        HttpContext http, Guid id, Guid assignment, Guid member, IFormCollection form, DecideGrade decide, MemberWork work,
+        ReadWorkDetails details, CancellationToken cancellationToken) =>
         await decide.HandleAsync(http.User, id, assignment, member, Read(form.Changes()), cancellationToken) switch
         {
             // Whoever uses the keyboard goes on at the result, which is read out.
             { Value: not null } => new SeeOther($"{http.Request.Path}#{WorkPage.Result}"),
-            { Errors: { } errors } => await WorkAsync(http, id, assignment, member, work, Read(form), form, errors, cancellationToken),
+            { Errors: { } errors } => new LateResult(() => WorkAsync(http, id, assignment, member, work, details, form, errors)),
             _ => TypedResults.NotFound(),
         };
 
-    private static async Task<IResult> ExcuseAsync(HttpContext http, Guid id, Guid member, ExcuseEarlier excuse, CancellationToken cancellationToken) =>
+    private static async Task<IResult> ExcuseAsync(
+        HttpContext http, Guid id, Guid member, ExcuseEarlier excuse, LearnerPages learners, CancellationToken cancellationToken) =>
         await excuse.HandleAsync(http.User, id, member, cancellationToken) switch
         {
             { IsDone: true } => new SeeOther($"{ClassPages.Address(id)}/members/{member}"),
-            { Errors: { } errors } => await MemberPages.RefuseAsync(http, id, errors),
+            { Errors: { } errors } => await learners.ListAsync(http, id, errors),
             _ => TypedResults.NotFound(),
         };
 

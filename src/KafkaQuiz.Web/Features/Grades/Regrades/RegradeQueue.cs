@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using KafkaQuiz.Data;
+using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
@@ -19,7 +20,8 @@ internal sealed class RegradeQueue
 
 /// <summary>Does what is in the <see cref="RegradeQueue"/>, and every minute takes up regrades that rest because their node stopped.</summary>
 internal sealed class RegradeWorker(
-    IServiceScopeFactory scopes, RegradeQueue queue, JobFailures jobs, TimeProvider time, ILogger<RegradeWorker> log) : BackgroundService
+    IDatabaseEngine engine, Scoped<RunRegrade> runs, Scoped<KafkaQuizDbContext> databases, RegradeQueue queue, JobFailures jobs,
+    TimeProvider time, ILogger<RegradeWorker> log) : BackgroundService
 {
     /// <summary>Steps after which a node looks again whether it is to stop.</summary>
     private const int AtOnce = 500;
@@ -35,18 +37,13 @@ internal sealed class RegradeWorker(
             try
             {
                 bool done = false;
-                while (!done)
-                {
-                    await using var scope = scopes.CreateAsyncScope();
-                    done = await scope.ServiceProvider.GetRequiredService<RunRegrade>().HandleAsync(regrade, AtOnce, stoppingToken);
-                }
-
+                while (!done) done = await runs.RunAsync(run => run.HandleAsync(regrade, AtOnce, stoppingToken));
                 jobs.Clear($"regrade-{regrade}");
             }
             catch (Exception fault) when (fault is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
                 jobs.Record($"regrade-{regrade}", fault);
-                log.LogError(scopes.Traced(fault), "Regrade {Regrade} stopped; it is taken up again in {Wait}: {Fault}", regrade, AskEvery, fault.Reason());
+                log.LogError(engine.Traced(fault), "Regrade {Regrade} stopped; it is taken up again in {Wait}: {Fault}", regrade, AskEvery, fault.Reason());
             }
         }
     }
@@ -58,15 +55,15 @@ internal sealed class RegradeWorker(
         {
             try
             {
-                await using var scope = scopes.CreateAsyncScope();
                 var rests = time.GetUtcNow() - AskEvery;
-                var left = await scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>().Set<RegradeRun>()
-                    .Where(run => run.FinishedAt == null && run.TouchedAt <= rests).OrderBy(run => run.At).Select(run => run.Id).ToListAsync(stoppingToken);
+                var left = await databases.RunAsync(database => database.Set<RegradeRun>()
+                    .Where(run => run.FinishedAt == null && run.TouchedAt <= rests)
+                    .OrderBy(run => run.At).Select(run => run.Id).ToListAsync(stoppingToken));
                 foreach (var regrade in left) queue.Add(regrade);
             }
             catch (Exception fault) when (fault is not OutOfMemoryException && !stoppingToken.IsCancellationRequested)
             {
-                log.LogError(scopes.Traced(fault), "Looking for regrades failed; the next try is in {Wait}: {Fault}", AskEvery, fault.Reason());
+                log.LogError(engine.Traced(fault), "Looking for regrades failed; the next try is in {Wait}: {Fault}", AskEvery, fault.Reason());
             }
         }
     }

@@ -32,7 +32,7 @@ internal static class RegradesSetup
         .AddAssignedLogs()
         .AddScoped<IPersonalData, RequestsOfUser>().AddScoped<IOpenItemSource, RegradeOpenItems>()
         .AddScoped<RegradeOpenItems>().AddScoped<GradeCheckOpenItems>().AddScoped<IOpenItemSource, RegradeInboxRows>()
-        .AddScoped<FindOutdatedLabs>().AddScoped<IOpenItemSource, LabRegradeOffers>()
+        .AddScoped<FindOutdatedLabs>().AddScoped<FindGradeFaults>().AddScoped<IOpenItemSource, LabRegradeOffers>()
         .AddScoped<FindContentUpdates>().AddScoped<ReadContentUpdate>().AddScoped<UpdateContent>()
         .AddScoped<IOpenItemSource, ContentUpdateOffers>()
         .AddPagePart<AssignmentOverviewPage, ContentUpdateNote>()

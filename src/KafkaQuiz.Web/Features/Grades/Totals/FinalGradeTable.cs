@@ -65,6 +65,8 @@ public sealed record FinalGradeTable(
     /// <summary>How many accounts await approval. They have no row, and the grades cannot be finalised meanwhile.</summary>
     public int Unapproved { get; init; }
 
+    internal bool MayChange => Seat.Manages && !Seat.Class.GradesLocked;
+
     /// <summary>The appeals of the learners in <see cref="Rows"/>, oldest first.</summary>
     public IReadOnlyList<GradeAppeal> Appeals { get; init; } = [];
 

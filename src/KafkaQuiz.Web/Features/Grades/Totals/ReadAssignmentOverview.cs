@@ -23,6 +23,9 @@ public sealed record AssignmentOverview(ClassSeat Seat, Assignment Assignment, I
 {
     /// <summary>Whether somebody has handed in an essay, marked or not.</summary>
     public bool HasEssays { get; init; }
+
+    /// <summary>How many accounts of the class await approval.</summary>
+    public int Unapproved { get; init; }
 }
 
 /// <summary>Reads who has handed in an assignment and how the results are spread.</summary>
@@ -42,9 +45,8 @@ internal sealed class ReadAssignmentOverview(
         if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return null;
         if (await works.FindAsync(seat, assignmentId, cancellationToken) is not { } assignment) return null;
 
-        var learners = (await members.OfAsync(classId, cancellationToken))
-            .Where(entry => entry.Member is { Role: ClassRole.Learner, Counts: true })
-            .ToList();
+        var entries = await members.OfAsync(classId, cancellationToken);
+        var learners = entries.Where(entry => entry.Member is { Role: ClassRole.Learner, Counts: true }).ToList();
         var (published, gradeRows) = await gradebook.OfAsync(seat.Class, learners, cancellationToken);
         int column = published.ToList().FindIndex(found => found.Id == assignmentId);
         var running = await MembersAtWorkAsync(assignment, cancellationToken);
@@ -67,6 +69,7 @@ internal sealed class ReadAssignmentOverview(
         return new(seat, assignment, rows, Distribution.FromResults(rows.Where(row => row.Entry.Counts).Select(row => row.Cell.Counted)))
         {
             HasEssays = hasEssays,
+            Unapproved = entries.Count(entry => entry.AwaitsApproval),
         };
     }
 

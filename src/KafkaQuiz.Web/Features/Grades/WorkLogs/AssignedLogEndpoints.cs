@@ -24,7 +24,7 @@ internal static class AssignedLogEndpoints
 
     public static IServiceCollection AddAssignedLogs(this IServiceCollection services) =>
         services.AddScoped<AssignedSessions>().AddScoped<ReadAssignedLog>().AddScoped<CommentOnStep>().AddScoped<ListHarmfulSteps>()
-            .AddScoped<FindLoggedNeighbours>();
+            .AddScoped<FindLoggedNeighbours>().AddScoped<FindLogAddress>();
 
     public static void MapPages(IEndpointRouteBuilder classes)
     {
@@ -49,25 +49,26 @@ internal static class AssignedLogEndpoints
     /// <param name="Steps">Up to three for each task, the most common first.</param>
     internal sealed record HarmfulStepsJson(IReadOnlyList<HarmfulStep> Steps);
 
-    private static Task<IResult> ShowAsync(HttpContext http, Guid id, Guid assignment, Guid member, Guid? session, int? step, int? page) =>
-        RenderAsync(http, new(id, assignment, member), session, new(step, page), typed: null, []);
+    private static Task<IResult> ShowAsync(
+        HttpContext http, Guid id, Guid assignment, Guid member, Guid? session, int? step, int? page, ReadAssignedLog logs,
+        FindLoggedNeighbours others) =>
+        RenderAsync(http, logs, others, new(id, assignment, member), session, new(step, page), typed: null, []);
 
     private static async Task<IResult> RenderAsync(
-        HttpContext http, LogAddress address, Guid? session, LogPosition position, IFormCollection? typed, FormErrors errors)
+        HttpContext http, ReadAssignedLog logs, FindLoggedNeighbours others, LogAddress address, Guid? session, LogPosition position,
+        IFormCollection? typed, FormErrors errors)
     {
-        var services = http.RequestServices;
-        var found = await services.GetRequiredService<ReadAssignedLog>()
-            .HandleAsync(http.User, address, session, position, http.RequestAborted);
+        var found = await logs.HandleAsync(http.User, address, session, position, http.RequestAborted);
         if (found is null) return TypedResults.NotFound();
 
-        var neighbours = await services.GetRequiredService<FindLoggedNeighbours>().HandleAsync(found.Work, http.RequestAborted);
+        var neighbours = await others.HandleAsync(found.Work, http.RequestAborted);
         return new RazorComponentResult<AssignedLogPage>(new { View = found, Neighbours = neighbours, Typed = typed, Errors = errors })
             .WithStatus(errors);
     }
 
     private static async Task<IResult> SubmitAsync(
         HttpContext http, Guid id, Guid assignment, Guid member, IFormCollection form, CommentOnStep comment, DecideGrade decide,
-        NoteAccess access)
+        NoteAccess access, ReadAssignedLog logs, FindLoggedNeighbours others)
     {
         var address = new LogAddress(id, assignment, member);
         if (!Guid.TryParse(form["session"], out var session) || !int.TryParse(form["step"], out int step)) return TypedResults.NotFound();
@@ -93,7 +94,7 @@ internal static class AssignedLogEndpoints
 
         // A refused form shows the log again, which is a view like any other.
         if (!await access.TryRecordAsync(http, AccessKind.WorkLog)) return NoteAccess.Refuse(http);
-        return await RenderAsync(http, address, session, new(step, null), form, errors);
+        return await RenderAsync(http, logs, others, address, session, new(step, null), form, errors);
     }
 
     private static async Task<Results<Ok<AssignedLogJson>, NotFound>> GetAsync(

@@ -12,6 +12,7 @@ internal static class LevelsSetup
     {
         services.AddScoped<ReadLevelChecks>().AddScoped<ReadLevelStatus>().AddScoped<StartLevelCheck>().AddScoped<AnswerLevelCheck>();
         services.AddScoped<ReadClassLevels>().AddScoped<AssignLevelChecks>().AddScoped<IClassCopyListener, AssignLevelChecks>();
+        services.AddScoped<ShowLevelResult>();
         services.AddScoped<IGuestWork, LevelChecksOfUser>().AddScoped<IPersonalData, LevelChecksOfUser>();
     }
 

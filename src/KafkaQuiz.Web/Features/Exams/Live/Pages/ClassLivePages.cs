@@ -3,6 +3,7 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests.Pages;
+using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
 
@@ -20,15 +21,14 @@ internal static class ClassLivePages
     public static string SectionAddress(Guid classId) => Address(classId) + "#live";
 
     private static async Task<IResult> FollowAsync(
-        HttpContext http, Guid id, ClassAccess access, LiveStream stream, CancellationToken cancellationToken)
+        HttpContext http, Guid id, ClassAccess access, Scoped<ReadClassNow> reader, LiveStream stream, CancellationToken cancellationToken)
     {
         if (await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken) is not { } seat) return TypedResults.NotFound();
         string sent = "";
         return stream.Of(async () =>
         {
             // A database context that lived as long as the page would keep what it read.
-            await using var scope = http.RequestServices.CreateAsyncScope();
-            var now = await scope.ServiceProvider.GetRequiredService<ReadClassNow>().HandleAsync(seat.Class, CancellationToken.None);
+            var now = await reader.RunAsync(read => read.HandleAsync(seat.Class, CancellationToken.None));
             string queue = await Fragment.RenderAsync<HelpQueueList>(
                 http.RequestServices, (nameof(HelpQueueList.ClassId), id), (nameof(HelpQueueList.Waiting), now.Waiting));
             string grid = await Fragment.RenderAsync<CurrentLabGrid>(http.RequestServices, (nameof(CurrentLabGrid.Board), now.CurrentLab));

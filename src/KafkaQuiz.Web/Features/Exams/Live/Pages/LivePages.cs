@@ -3,6 +3,7 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
 using KafkaQuiz.Web.Features.Exams.Rooms;
+using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
@@ -11,7 +12,6 @@ using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Messages;
 using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.WebUtilities;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
 
@@ -83,44 +83,15 @@ internal static class LivePages
     /// <summary>Members who are ticked; what is no id is nobody.</summary>
     public static List<Guid> Members(IFormCollection form) => [.. form["member"].Select(one => Guid.TryParse(one, out var member) ? member : Guid.Empty)];
 
-    private static Task<IResult> ShowAsync(
-        HttpContext http, Guid id, Guid assignment, int? given, int? handedIn, ReadLive read, SendMessage messages,
-        CancellationToken cancellationToken) =>
-        PageAsync(http, id, assignment, read, messages, null, [], GivenTime.From(given, handedIn), cancellationToken);
-
-    public static async Task<IResult> PageAsync(
-        HttpContext http, Guid id, Guid assignment, ReadLive read, SendMessage messages, MessageForm? typed, FormErrors errors,
-        GivenTime? given, CancellationToken cancellationToken)
-    {
-        if (await read.HandleAsync(http.User, id, assignment, cancellationToken) is not (var seat, var whole)) return TypedResults.NotFound();
-        var board = whole.GetSitting(ReadSittingKey(http.Request));
-        return new RazorComponentResult<LivePage>(new
-        {
-            Seat = seat,
-            Board = board,
-            Slice = LiveSlice.Of(board, http.Request.Query).Including(board, typed?.Members ?? []),
-            Sent = await messages.SentAsync(assignment, cancellationToken),
-            Errors = errors,
-            Typed = typed,
-            Given = given?.Members,
-            HandedIn = given?.HandedIn ?? 0,
-            Submitted = TypedNumber.Whole(http.Request.Query[SubmittedParameter].ToString()),
-        }).WithStatus(errors);
-    }
-
-    /// <summary>The page again, for a button that needs ticked learners and got none.</summary>
-    public static Task<IResult> AskForSelectionAsync(HttpContext http, Guid id, Guid assignment)
-    {
-        var (read, messages) = (http.RequestServices.GetRequiredService<ReadLive>(), http.RequestServices.GetRequiredService<SendMessage>());
-        var errors = new FormErrors("", T("먼저 표에서 학습자를 선택하세요.", "Select learners in the table first."));
-        return PageAsync(http, id, assignment, read, messages, typed: null, errors, given: null, http.RequestAborted);
-    }
-
-    private static string? ReadSittingKey(HttpRequest request) =>
+    public static string? ReadSittingKey(HttpRequest request) =>
         request.HasFormContentType && request.Form.TryGetValue(SittingField, out var key) ? key : request.Query[SittingField];
 
+    private static Task<IResult> ShowAsync(HttpContext http, Guid id, Guid assignment, int? given, int? handedIn, ShowLivePage page) =>
+        page.HandleAsync(http, id, assignment, [], given: GivenTime.From(given, handedIn));
+
     private static async Task<IResult> SendAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, SendMessage send, ReadLive read, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, SendMessage send, ReadLive read, ShowLivePage page,
+        CancellationToken cancellationToken)
     {
         var chosen = Members(form);
         var typed = new MessageForm(form["all"] == "1" ? null : chosen, form["text"]);
@@ -128,18 +99,18 @@ internal static class LivePages
         return await send.HandleAsync(http.User, id, assignment, message, cancellationToken) switch
         {
             { IsDone: true } => new SeeOther(AsShown($"{Address(id, assignment)}#{LivePage.Messages}", form)),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, read, send, typed, errors, null, cancellationToken),
+            { Errors: { } errors } => await page.HandleAsync(http, id, assignment, errors, typed),
             _ => TypedResults.NotFound(),
         };
     }
 
     private static async Task<IResult> AdmitAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, AdmitLearners admit, SendMessage messages, ReadLive read,
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, AdmitLearners admit, ShowLivePage page,
         CancellationToken cancellationToken) =>
         await admit.HandleAsync(http.User, id, assignment, new(Members(form), form["admitted"] != "0"), cancellationToken) switch
         {
             { IsDone: true } => new SeeOther(AsShown($"{Address(id, assignment)}#admissions", form)),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, read, messages, null, errors, null, cancellationToken),
+            { Errors: { } errors } => await page.HandleAsync(http, id, assignment, errors),
             _ => TypedResults.NotFound(),
         };
 
@@ -173,25 +144,27 @@ internal static class LivePages
     }
 
     private static async Task<IResult> ShowLabAsync(
-        HttpContext http, Guid id, Guid member, Guid session, SeeLab see, SeeWorkspace workspaces, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid member, Guid session, SeeLab see, SeeWorkspace workspaces, FindLogAddress logs,
+        CancellationToken cancellationToken)
     {
         if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is not { } seen) return TypedResults.NotFound();
         var workspace = await workspaces.HandleAsync(http.User, id, member, session, cancellationToken);
-        return new RazorComponentResult<SeenLabPage>(new { Seen = seen, HasWorkspace = workspace is not null });
+        string? log = await logs.HandleAsync(seen.Entry.Member, seen.Run, cancellationToken);
+        return new RazorComponentResult<SeenLabPage>(new { Seen = seen, HasWorkspace = workspace is not null, LogAddress = log });
     }
 
-    private static async Task<IResult> FollowLabAsync(HttpContext http, Guid id, Guid member, Guid session, SeeLab see, LiveStream stream, CancellationToken cancellationToken)
+    private static async Task<IResult> FollowLabAsync(
+        HttpContext http, Guid id, Guid member, Guid session, SeeLab see, Scoped<SeeLab> seeAgain, LiveStream stream,
+        CancellationToken cancellationToken)
     {
         if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is null) return TypedResults.NotFound();
         var (tasks, picture) = ("", "");
         return stream.Of(async () =>
         {
             // In a scope of its own: a database context that lived as long as the page would keep what it read.
-            await using var scope = http.RequestServices.CreateAsyncScope();
-            var again = scope.ServiceProvider.GetRequiredService<SeeLab>();
-
             // Access is checked again, because an assignment may close while the page is open.
-            if (await again.HandleAsync(http.User, id, member, session, CancellationToken.None) is not { } now) return [];
+            var now = await seeAgain.RunAsync(again => again.HandleAsync(http.User, id, member, session, CancellationToken.None));
+            if (now is null) return [];
             List<SseItem<string>> items = [];
             var html = await Fragment.RenderAsync<SeenTasks>(http.RequestServices, (nameof(SeenTasks.Seen), now));
             if (html != tasks) items.Add(new(tasks = html, Parts));

@@ -35,7 +35,7 @@ internal static class ProctorActions
         classes.MapPost("{id:guid}/assignments/{assignment:guid}/live", HandleAsync).TakeOnce();
 
     private static async Task<IResult> HandleAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, ReadLive read, LiveBoards boards, SendMessage messages,
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, ReadLive read, LiveBoards boards, ShowLivePage page,
         AdmitLearners admissions, GiveTime time, MarkAbsent absences, EditSittings sittings, KafkaQuizDbContext database,
         ReopenAttempt reopening, CancellationToken cancellationToken)
     {
@@ -72,7 +72,7 @@ internal static class ProctorActions
 
         // Only a make-up has fields to show an error at.
         if (!errors.Keys.All(field => field is "opensAt" or "closesAt" or "accessCode")) errors = new("", string.Join(' ', errors.Values));
-        return await LivePages.PageAsync(http, id, assignment, read, messages, null, errors, null, cancellationToken);
+        return await page.HandleAsync(http, id, assignment, errors);
 
         // An account that awaits approval has no section yet, so it enters a later sitting by being named in it.
         async Task<FormErrors?> AdmitAsync() =>

@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
-using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -25,23 +24,19 @@ internal static class AppealPages
 
     public static string OwnAddress(Guid classId) => ClassPages.Address(classId) + "/appeal";
 
-    private static async Task<IResult> ShowAsync(HttpContext http, Guid id, ReadFinalGrades reader, CancellationToken cancellationToken)
-    {
-        if (await reader.HandleAsync(http.User, id, cancellationToken) is not { } table) return TypedResults.NotFound();
-        return new RazorComponentResult<AppealsPage>(new { Table = table });
-    }
+    private static Task<IResult> ShowAsync(HttpContext http, Guid id, ShowAppealsPage page) => page.HandleAsync(http, id, []);
 
     private static async Task<IResult> PublishAsync(
-        HttpContext http, Guid id, IFormCollection form, AppealPeriod period, ReadFinalGrades reader, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, AppealPeriod period, ShowAppealsPage page, CancellationToken cancellationToken)
     {
         var typed = new PublishLettersForm(form["appealsUntil"], form["blanksAsZero"] == "1", form["version"], form["announce"] == "1");
-        return await RespondAsync(http, id, await period.PublishAsync(http.User, id, typed, cancellationToken), reader);
+        return await RespondAsync(http, id, await period.PublishAsync(http.User, id, typed, cancellationToken), page);
     }
 
     private static async Task<IResult> SetDeadlineAsync(
-        HttpContext http, Guid id, IFormCollection form, AppealPeriod period, ReadFinalGrades reader, CancellationToken cancellationToken)
+        HttpContext http, Guid id, IFormCollection form, AppealPeriod period, ShowAppealsPage page, CancellationToken cancellationToken)
     {
-        return await RespondAsync(http, id, await period.SetDeadlineAsync(http.User, id, form["until"], cancellationToken), reader);
+        return await RespondAsync(http, id, await period.SetDeadlineAsync(http.User, id, form["until"], cancellationToken), page);
     }
 
     private static async Task<IResult> ReplyAsync(
@@ -50,18 +45,15 @@ internal static class AppealPages
         Guid member,
         IFormCollection form,
         AppealPeriod period,
-        ReadFinalGrades reader,
+        ShowAppealsPage page,
         CancellationToken cancellationToken) =>
-        await RespondAsync(http, id, await period.ReplyAsync(http.User, id, member, form["reply"], cancellationToken), reader, member);
+        await RespondAsync(http, id, await period.ReplyAsync(http.User, id, member, form["reply"], cancellationToken), page, member);
 
     private static async Task<IResult> RespondAsync(
-        HttpContext http, Guid id, ClassAnswer<Classroom> answer, ReadFinalGrades reader, Guid? member = null)
-    {
-        if (answer.Errors is not { } errors) return ClassPages.Done(answer, Address(id));
-        if (await reader.HandleAsync(http.User, id, http.RequestAborted) is not { } table) return TypedResults.NotFound();
-        var parameters = new { Table = table, Typed = http.Request.Form, RepliedTo = member, Errors = errors };
-        return new RazorComponentResult<AppealsPage>(parameters).WithStatus(errors);
-    }
+        HttpContext http, Guid id, ClassAnswer<Classroom> answer, ShowAppealsPage page, Guid? member = null) =>
+        answer.Errors is { } errors
+            ? await page.HandleAsync(http, id, errors, http.Request.Form, member)
+            : ClassPages.Done(answer, Address(id));
 
     private static async Task<IResult> ShowOwnAsync(HttpContext http, Guid id, OwnAppeals appeals, CancellationToken cancellationToken) =>
         RenderOwn(await appeals.FindAsync(http.User, id, cancellationToken), null, []);

@@ -52,35 +52,37 @@ internal static class MarkingPages
             ? new RazorComponentResult<MarkingListPage>(new { Overview = overview })
             : TypedResults.NotFound();
 
-    private static Task<IResult> ShowAsync(HttpContext http, [AsParameters] EssayRoute route, CancellationToken cancellationToken) =>
-        MarkPageAsync(http, route, null, [], cancellationToken);
+    private static Task<IResult> ShowAsync(
+        HttpContext http, [AsParameters] EssayRoute route, ReadMarking marking, SubmittedEssays essays, GraderNames names,
+        CancellationToken cancellationToken) =>
+        MarkPageAsync(http, route, null, [], marking, essays, names, cancellationToken);
 
     private static async Task<IResult> MarkAsync(
-        HttpContext http, [AsParameters] EssayRoute route, IFormCollection form, SaveMark save, CancellationToken cancellationToken)
+        HttpContext http, [AsParameters] EssayRoute route, IFormCollection form, SaveMark save, ReadMarking marking,
+        SubmittedEssays essays, GraderNames names, CancellationToken cancellationToken)
     {
         if (Attempt(http) is not { } attempt) return TypedResults.NotFound();
         var items = form["item"].Select(Number).OfType<int>().ToList();
         var typed = new MarkForm(items, form["points"], form["comment"], Number(form["revision"]) ?? 0);
         var saved = await save.HandleAsync(http.User, route, attempt, typed, cancellationToken);
-        if (saved.Errors is { } errors) return await MarkPageAsync(http, route, typed, errors, cancellationToken);
+        if (saved.Errors is { } errors) return await MarkPageAsync(http, route, typed, errors, marking, essays, names, cancellationToken);
         if (saved.Value is not { } sheet) return TypedResults.NotFound();
         return new SeeOther(
             sheet.NextWaiting(attempt) is { } next ? Address(sheet, next.AttemptId, IsAnonymous(http)) : Address(sheet.Assignment));
     }
 
     private static async Task<IResult> MarkPageAsync(
-        HttpContext http, EssayRoute route, MarkForm? typed, FormErrors errors, CancellationToken cancellationToken)
+        HttpContext http, EssayRoute route, MarkForm? typed, FormErrors errors, ReadMarking marking, SubmittedEssays essays,
+        GraderNames names, CancellationToken cancellationToken)
     {
-        var services = http.RequestServices;
-        var marking = services.GetRequiredService<ReadMarking>();
         if (await marking.SheetAsync(http.User, route, ClassAct.Oversee, cancellationToken) is not { } sheet) return TypedResults.NotFound();
         var essay = Attempt(http) is { } attempt
             ? sheet.Essays.FirstOrDefault(found => found.AttemptId == attempt)
             : sheet.NextWaiting(null) ?? sheet.Essays[0];
         if (essay is null) return TypedResults.NotFound();
 
-        var items = await services.GetRequiredService<SubmittedEssays>().ReadAsync([essay], cancellationToken);
-        var graders = await services.GetRequiredService<GraderNames>().OfAsync([essay.Grade], cancellationToken);
+        var items = await essays.ReadAsync([essay], cancellationToken);
+        var graders = await names.OfAsync([essay.Grade], cancellationToken);
         return new RazorComponentResult<MarkPage>(new
         {
             Sheet = sheet,

@@ -29,8 +29,8 @@ internal static class StuckPages
         regrades.MapPost(Route, AcceptAsync).RequireRateLimiting(RateLimits.Costly);
     }
 
-    private static Task<IResult> ListAsync(HttpContext http, Guid id, Guid assignment, ListStuckLearners stuck) =>
-        RenderListAsync(http, id, assignment, stuck, []);
+    private static Task<IResult> ListAsync(HttpContext http, Guid id, Guid assignment, ListStuckLearners stuck, NoteAccess access) =>
+        RenderListAsync(http, id, assignment, stuck, access, []);
 
     private static async Task<IResult> PreviewAsync(
         HttpContext http,
@@ -39,10 +39,11 @@ internal static class StuckPages
         string? observation,
         PreviewAcceptance preview,
         ListStuckLearners stuck,
-        LearnerCommands commands)
+        LearnerCommands commands,
+        NoteAccess access)
     {
         var answer = await preview.HandleAsync(http.User, id, assignment, observation, http.RequestAborted);
-        if (answer.Errors is { } errors) return await RenderListAsync(http, id, assignment, stuck, errors);
+        if (answer.Errors is { } errors) return await RenderListAsync(http, id, assignment, stuck, access, errors);
         if (answer.Value is not { } found) return TypedResults.NotFound();
 
         var typed = await commands.ReadAsync(found.List.Assignment, found.Group, http.RequestAborted);
@@ -51,19 +52,20 @@ internal static class StuckPages
     }
 
     private static async Task<IResult> AcceptAsync(
-        HttpContext http, Guid id, Guid assignment, IFormCollection form, AcceptObservation accept, ListStuckLearners stuck)
+        HttpContext http, Guid id, Guid assignment, IFormCollection form, AcceptObservation accept, ListStuckLearners stuck,
+        NoteAccess access)
     {
         var typed = new AcceptanceForm(form["observation"], form["why"], form["allClasses"] == "1");
         return await accept.HandleAsync(http.User, id, assignment, RegradePages.Id(form["id"]), typed, http.RequestAborted) switch
         {
             { Value: { } run } => new SeeOther($"{RegradePages.Address}/stuck/{id}/{assignment}#accepted-{run.Id}"),
-            { Errors: { } errors } => await RenderListAsync(http, id, assignment, stuck, errors),
+            { Errors: { } errors } => await RenderListAsync(http, id, assignment, stuck, access, errors),
             _ => TypedResults.NotFound(),
         };
     }
 
     private static async Task<IResult> RenderListAsync(
-        HttpContext http, Guid id, Guid assignment, ListStuckLearners stuck, FormErrors errors)
+        HttpContext http, Guid id, Guid assignment, ListStuckLearners stuck, NoteAccess access, FormErrors errors)
     {
         var list = await stuck.HandleAsync(http.User, id, assignment, ClassAct.Oversee, http.RequestAborted);
         if (list is null) return TypedResults.NotFound();
@@ -71,8 +73,7 @@ internal static class StuckPages
         http.Shows(id, subject: list.Assignment.Scope);
 
         // The log's filter skips posts and refusals, but this refusal shows the learners again.
-        if (errors.Count > 0 && !await http.RequestServices.GetRequiredService<NoteAccess>().TryRecordAsync(http, AccessKind.Regrades))
-            return NoteAccess.Refuse(http);
+        if (errors.Count > 0 && !await access.TryRecordAsync(http, AccessKind.Regrades)) return NoteAccess.Refuse(http);
         return new RazorComponentResult<StuckPage>(new { List = list, Errors = errors }).WithStatus(errors);
     }
 }

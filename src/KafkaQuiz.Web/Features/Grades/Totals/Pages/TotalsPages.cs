@@ -37,10 +37,17 @@ internal static class TotalsPages
     public static string OverviewAddress(Assignment assignment) => AssignmentPages.Address(assignment) + "/overview";
 
     private static async Task<IResult> ShowOverviewAsync(
-        HttpContext http, Guid id, Guid assignment, int? page, ReadAssignmentOverview reader, CancellationToken cancellationToken)
+        HttpContext http, Guid id, Guid assignment, int? page, ReadAssignmentOverview reader, ReadAssignmentWarnings warnings,
+        ReadAssignedContent content, CancellationToken cancellationToken)
     {
         if (await reader.HandleAsync(http.User, id, assignment, cancellationToken) is not { } overview) return TypedResults.NotFound();
-        return new RazorComponentResult<AssignmentOverviewPage>(new { Overview = overview, Page = page ?? 1 });
+        return new RazorComponentResult<AssignmentOverviewPage>(new
+        {
+            Overview = overview,
+            Cautions = await warnings.HandleAsync(overview.Seat, assignment, cancellationToken),
+            Content = await content.HandleAsync(http.User, overview.Seat, overview.Assignment, cancellationToken),
+            Page = page ?? 1,
+        });
     }
 
     private static Task<IResult> ShowCategoriesAsync(
@@ -89,14 +96,19 @@ internal static class TotalsPages
     }
 
     private static Task<IResult> ShowFinalGradesAsync(
-        HttpContext http, Guid id, int? page, ReadFinalGrades reader, CancellationToken cancellationToken) =>
-        RenderFinalGradesAsync(http, id, page ?? 1, reader, [], cancellationToken);
+        HttpContext http, Guid id, int? page, ReadFinalGrades reader, Scoped<FinalGradeChecks> checks,
+        CancellationToken cancellationToken) =>
+        RenderFinalGradesAsync(http, id, page ?? 1, reader, checks, [], cancellationToken);
 
     private static async Task<IResult> RenderFinalGradesAsync(
-        HttpContext http, Guid id, int page, ReadFinalGrades reader, FormErrors errors, CancellationToken cancellationToken)
+        HttpContext http, Guid id, int page, ReadFinalGrades reader, Scoped<FinalGradeChecks> checks, FormErrors errors,
+        CancellationToken cancellationToken)
     {
         if (await reader.HandleAsync(http.User, id, cancellationToken) is not { } table) return TypedResults.NotFound();
-        return new RazorComponentResult<FinalGradesPage>(new { Table = table, Page = page, Errors = errors }).WithStatus(errors);
+        bool offersFinish = table is { MayChange: true, Scale: not null, Rows.Count: > 0 };
+        var stillOpen = offersFinish ? await checks.RunAsync(check => check.ListAsync(table, cancellationToken)) : null;
+        return new RazorComponentResult<FinalGradesPage>(new { Table = table, StillOpen = stillOpen, Page = page, Errors = errors })
+            .WithStatus(errors);
     }
 
     private static async Task<IResult> ShowScaleAsync(
@@ -127,11 +139,12 @@ internal static class TotalsPages
         IFormCollection form,
         DecideFinalGrades decide,
         ReadFinalGrades reader,
+        Scoped<FinalGradeChecks> checks,
         CancellationToken cancellationToken)
     {
         var answer = await decide.ReopenAsync(http.User, id, form["why"], cancellationToken);
         if (answer.Errors is not { } errors) return ToFinalGrades(answer, id);
-        return await RenderFinalGradesAsync(http, id, 1, reader, errors, cancellationToken);
+        return await RenderFinalGradesAsync(http, id, 1, reader, checks, errors, cancellationToken);
     }
 
     private static async Task<IResult> OverrideAsync(

@@ -80,20 +80,21 @@ internal static class LevelApi
     }
 
     private static async Task<Results<Ok<LevelCheckJson>, ProblemHttpResult>> StartAsync(
-        HttpContext http, StartLevelJson? body, StartLevelCheck start, CancellationToken cancellationToken)
+        HttpContext http, StartLevelJson? body, StartLevelCheck start, ReadLevelChecks checks, CurrentCourse course,
+        CancellationToken cancellationToken)
     {
         var started = await start.HandleAsync(http.User, http.User.UserId(), body?.Round, cancellationToken);
-        if (started.IsDone) return await GetAsync(http, started.Value, cancellationToken);
+        if (started.IsDone) return await GetAsync(http, started.Value, checks, course, cancellationToken);
         return started.Errors is { } errors ? AttemptApi.Problem(StatusCodes.Status422UnprocessableEntity, errors[""]) : NoSuchCheck();
     }
 
     private static async Task<Results<Ok<LevelCheckJson>, ProblemHttpResult>> GetAsync(
-        HttpContext http, Guid id, CancellationToken cancellationToken)
+        HttpContext http, Guid id, ReadLevelChecks checks, CurrentCourse course, CancellationToken cancellationToken)
     {
-        var view = await http.RequestServices.GetRequiredService<ReadLevelChecks>().FindAsync(http.User.UserId(), id, cancellationToken);
+        var view = await checks.FindAsync(http.User.UserId(), id, cancellationToken);
         if (view is null) return NoSuchCheck();
 
-        var content = http.RequestServices.GetRequiredService<CurrentCourse>().Content;
+        var content = course.Content;
         return TypedResults.Ok(new LevelCheckJson(
             Summarise(view.Run, content),
             view.Question is { } question ? new(view.Position, question.ContentHash, QuestionJson.Of(question)) : null,
@@ -101,7 +102,8 @@ internal static class LevelApi
     }
 
     private static async Task<Results<Ok<LevelCheckJson>, ProblemHttpResult>> AnswerAsync(
-        HttpContext http, Guid id, int position, LevelAnswerJson body, AnswerLevelCheck answer, CancellationToken cancellationToken)
+        HttpContext http, Guid id, int position, LevelAnswerJson body, AnswerLevelCheck answer, ReadLevelChecks checks,
+        CurrentCourse course, CancellationToken cancellationToken)
     {
         Response? response = null;
         if (body.Version is null || (body.Response is { } given && !Response.TryRead(given, out response)))
@@ -116,13 +118,16 @@ internal static class LevelApi
         {
             AnswerLevelCheck.Outcome.Stale => AttemptApi.Problem(StatusCodes.Status409Conflict, problem!),
             AnswerLevelCheck.Outcome.Refused => AttemptApi.Problem(StatusCodes.Status422UnprocessableEntity, problem!),
-            _ => await GetAsync(http, id, cancellationToken),
+            _ => await GetAsync(http, id, checks, course, cancellationToken),
         };
     }
 
     private static async Task<Results<Ok<LevelCheckJson>, ProblemHttpResult>> FinishAsync(
-        HttpContext http, Guid id, AnswerLevelCheck answer, CancellationToken cancellationToken) =>
-        await answer.FinishAsync(http.User.UserId(), id, cancellationToken) ? await GetAsync(http, id, cancellationToken) : NoSuchCheck();
+        HttpContext http, Guid id, AnswerLevelCheck answer, ReadLevelChecks checks, CurrentCourse course,
+        CancellationToken cancellationToken) =>
+        await answer.FinishAsync(http.User.UserId(), id, cancellationToken)
+            ? await GetAsync(http, id, checks, course, cancellationToken)
+            : NoSuchCheck();
 
     private static ProblemHttpResult NoSuchCheck() =>
         AttemptApi.Problem(StatusCodes.Status404NotFound, T("해당 수준 진단을 찾을 수 없습니다.", "There is no such level check."));

@@ -1,9 +1,6 @@
 using System.Globalization;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
-using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
@@ -50,25 +47,13 @@ internal static class LevelPages
             : TypedResults.NotFound();
     }
 
-    private static async Task<IResult> ShowAsync(HttpContext http, Guid id, ReadLevelChecks checks, CancellationToken cancellationToken)
+    private static async Task<IResult> ShowAsync(
+        HttpContext http, Guid id, ReadLevelChecks checks, Scoped<ShowLevelResult> result, CancellationToken cancellationToken)
     {
         if (await checks.FindAsync(http.User.UserId(), id, cancellationToken) is not { } view) return TypedResults.NotFound();
         return view.Run.IsFinished
-            ? await ShowResultAsync(http, view, cancellationToken)
+            ? await result.RunAsync(page => page.HandleAsync(http.User, view, cancellationToken))
             : new RazorComponentResult<LevelQuestionPage>(new { View = view });
-    }
-
-    private static async Task<IResult> ShowResultAsync(HttpContext http, LevelView view, CancellationToken cancellationToken)
-    {
-        var services = http.RequestServices;
-        var content = services.GetRequiredService<CurrentCourse>().Content;
-        var progress = await services.GetRequiredService<ProgressReader>().OfAsync(content, http.User.UserId(), cancellationToken);
-        var seats = await services.GetRequiredService<ClassAccess>().OfAsync(http.User, all: false, cancellationToken);
-        var works = await services.GetRequiredService<AssignedWorks>().OfLearnerAsync(seats, cancellationToken);
-        var assigned = works.Where(work => work.Assignment.Kind == AssignmentKind.ChapterQuiz).Select(work => work.Assignment.Scope);
-        var first = await services.GetRequiredService<FirstStep>().FindAsync(http.User, progress, scope: "", cancellationToken);
-        return new RazorComponentResult<LevelResultPage>(
-            new { View = view, Content = content, Progress = progress.Course, First = first, AssignedQuizzes = assigned.ToList() });
     }
 
     private static async Task<IResult> AnswerAsync(

@@ -1,4 +1,7 @@
 using KafkaQuiz.Data.Analysis;
+using KafkaQuiz.Data.Classes;
+using KafkaQuiz.Web.Features.Classes.Enrolment;
+using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Insights.Analysis.Pages;
 using KafkaQuiz.Web.Features.Quizzes;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -17,20 +20,30 @@ internal static class ClassAnalysisPages
         classes.MapGet("{id:guid}/assignments/{assignment:guid}/tasks/{task}", ShowTaskAsync);
     }
 
-    private static async Task<IResult> ShowAsync(HttpContext http, Guid id, string? attempts, AnalyseClass analysis, CancellationToken cancellationToken)
+    private static async Task<IResult> ShowAsync(
+        HttpContext http, Guid id, string? attempts, AnalyseClass analysis, ClassMembers members, CancellationToken cancellationToken)
     {
         var rule = AttemptRules.Find(attempts) ?? AttemptRule.First;
-        return await analysis.HandleAsync(http.User, id, null, rule, cancellationToken) is { } figures
-            ? new RazorComponentResult<ClassReport>(new { Figures = figures, Rule = rule })
-            : TypedResults.NotFound();
+        if (await analysis.HandleAsync(http.User, id, null, rule, cancellationToken) is not { } figures) return TypedResults.NotFound();
+        int unapproved = await members.CountAwaitingApprovalAsync(id, cancellationToken);
+        return new RazorComponentResult<ClassReport>(new { Figures = figures, Rule = rule, Unapproved = unapproved });
     }
 
-    private static async Task<IResult> ShowAssignmentAsync(HttpContext http, Guid id, Guid assignment, string? attempts, AnalyseClass analysis, CancellationToken cancellationToken)
+    private static async Task<IResult> ShowAssignmentAsync(
+        HttpContext http, Guid id, Guid assignment, string? attempts, AnalyseClass analysis, ClassMembers members, ListHarmfulSteps harmful,
+        CancellationToken cancellationToken)
     {
         var rule = AttemptRules.Find(attempts) ?? AttemptRule.First;
-        return await analysis.HandleAsync(http.User, id, assignment, rule, cancellationToken) is { Assignments: [var figures] } found
-            ? new RazorComponentResult<AssignmentReport>(new { found.Seat, Figures = figures, Rule = rule })
-            : TypedResults.NotFound();
+        if (await analysis.HandleAsync(http.User, id, assignment, rule, cancellationToken) is not { Assignments: [var figures] } found)
+            return TypedResults.NotFound();
+        return new RazorComponentResult<AssignmentReport>(new
+        {
+            found.Seat,
+            Figures = figures,
+            Rule = rule,
+            Unapproved = await members.CountAwaitingApprovalAsync(id, cancellationToken),
+            Harmful = figures.Assignment.Kind == AssignmentKind.Lab ? await harmful.HandleAsync(figures.Assignment, cancellationToken) : [],
+        });
     }
 
     private static async Task<IResult> ShowQuestionAsync(

@@ -68,7 +68,8 @@ internal sealed partial class VariantKeys
             .Select(left => $"{left.Text.En}\t{matching.Rights.First(right => right.Key == left.RightKey).Text.En}")
             .Order(StringComparer.Ordinal),
         ClozeVariant cloze => cloze.Blanks.Select(DescribeBlank),
-        _ => [variant.RightResponse().Json],
+        TrueFalseVariant or AssignmentVariant or NumericVariant or ShortTextVariant
+            or CommandVariant or ConfigVariant or EssayVariant => [variant.RightResponse().Json],
     };
 
     private string DescribeBlank(VariantBlank blank)

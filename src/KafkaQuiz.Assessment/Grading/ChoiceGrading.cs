@@ -34,7 +34,6 @@ internal static class ChoiceGrading
             MultipleChoiceScoring.AllOrNothing => Verdicts.All(parts),
             MultipleChoiceScoring.RightMinusWrong => new Fraction(right - wrong, question.Choices.Count(choice => choice.Correct)),
             MultipleChoiceScoring.PerChoice => Verdicts.Share(parts),
-            _ => throw new ArgumentException($"No rule scores {question.Scoring}.", nameof(question)),
         };
         return Verdicts.Graded(question, fraction, parts);
     }

@@ -33,21 +33,31 @@ internal static class ClozeGrading
     {
         if (typed is null) return new(Part(blank, false, null));
         var context = new Lazy<QuestionContext>(() => QuestionContext.For(question, blank));
-        switch (blank)
+        return blank switch
         {
-            case MenuBlank menu:
-                var option = menu.Options.FirstOrDefault(option => option.Key == typed);
-                return new(Part(blank, option is { Correct: true }, option?.Text), option is null ? Verdicts.StalePage : null);
-            case NumberBlank number:
-                var (value, problem, readAs) = new NumberAnswer(context, null, null).Read(typed);
-                bool isRight = value is { } given && number.Tolerance.Accepts(number.Answer, given);
-                return new(Part(blank, isRight, LocalizedText.Same(typed.Trim())), problem, readAs);
-            case TextBlank text:
-                var reading = new TextReading(typed, context);
-                return new(Part(blank, reading.Means(text.Matches), LocalizedText.Same(typed.Trim())), ReadAs: reading.ReadAs);
-            default:
-                throw new ArgumentException($"No rule grades {blank.GetType().Name}.", nameof(blank));
-        }
+            MenuBlank menu => Judge(menu, typed),
+            NumberBlank number => Judge(number, typed, context),
+            TextBlank text => Judge(text, typed, context),
+        };
+    }
+
+    private static JudgedBlank Judge(MenuBlank blank, string typed)
+    {
+        var option = blank.Options.FirstOrDefault(option => option.Key == typed);
+        return new(Part(blank, option is { Correct: true }, option?.Text), option is null ? Verdicts.StalePage : null);
+    }
+
+    private static JudgedBlank Judge(NumberBlank blank, string typed, Lazy<QuestionContext> context)
+    {
+        var (value, problem, readAs) = new NumberAnswer(context, null, null).Read(typed);
+        bool isRight = value is { } given && blank.Tolerance.Accepts(blank.Answer, given);
+        return new(Part(blank, isRight, LocalizedText.Same(typed.Trim())), problem, readAs);
+    }
+
+    private static JudgedBlank Judge(TextBlank blank, string typed, Lazy<QuestionContext> context)
+    {
+        var reading = new TextReading(typed, context);
+        return new(Part(blank, reading.Means(blank.Matches), LocalizedText.Same(typed.Trim())), ReadAs: reading.ReadAs);
     }
 
     private static PartVerdict Part(VariantBlank blank, bool right, LocalizedText? given) => new(blank.Name, right, blank.Why)

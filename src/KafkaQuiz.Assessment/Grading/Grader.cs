@@ -30,7 +30,6 @@ public static class Grader
             ConfigVariant question => ConfigGrading.Grade(question, response),
             AssignmentVariant question => AssignmentGrading.Grade(question, response),
             EssayVariant question => EssayGrading.Grade(question, response),
-            _ => throw new ArgumentException($"No rule grades {variant.GetType().Name}.", nameof(variant)),
         };
     }
 

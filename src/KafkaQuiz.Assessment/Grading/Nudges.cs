@@ -50,7 +50,7 @@ public static class Nudges
             CommandVariant when wrong.Find(part => part is { Key: "tool", Given: not null }) is { } tool => [new([Code(tool.Given!)], otherTool)],
             CommandVariant or ConfigVariant => Written(wrong),
             AssignmentVariant { HasManyAnswers: false } => [new([.. wrong.Select(part => Code(LocalizedText.Same(part.Key)))], notRight)],
-            _ => [],
+            AssignmentVariant or TrueFalseVariant or NumericVariant or ShortTextVariant or EssayVariant => [],
         };
         return nudges.Count > 0 ? nudges : [new Nudge([], lookAgain)];
     }

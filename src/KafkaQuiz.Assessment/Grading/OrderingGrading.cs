@@ -24,7 +24,6 @@ internal static class OrderingGrading
             OrderingScoring.Exact => right.SequenceEqual(given) ? Fraction.One : Fraction.Zero,
             OrderingScoring.AdjacentPairs => OrderScores.AdjacentPairs(right, given),
             OrderingScoring.LongestRun => OrderScores.LongestRun(right, given),
-            _ => throw new ArgumentException($"No rule scores {question.Scoring}.", nameof(question)),
         };
         return Verdicts.Graded(question, fraction, parts);
     }

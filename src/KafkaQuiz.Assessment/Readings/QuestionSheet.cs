@@ -37,7 +37,7 @@ public static class QuestionSheet
         ],
         ClozeVariant question => [Blanks(question, language), Menus(question, language)],
         AssignmentVariant question => [Rows(question).In(language)],
-        _ => [],
+        TrueFalseVariant or NumericVariant or ShortTextVariant or CommandVariant or ConfigVariant or EssayVariant => [],
     };
 
     // The page numbers the blanks, too: their names would tell what belongs there.

@@ -32,7 +32,7 @@ internal static class ShortAnswer
         ClozeVariant question => Given(question.Blanks.Select((blank, at) => ($"[{at + 1}]=", Filled(blank, response)))),
         AssignmentVariant { Each: 1 } question => Given(question.Owners.Select(owner => ($"{owner}:", string.Join(',', Owned(question, owner, response))))),
         AssignmentVariant question => Given(Rows(question).Select(row => ($"{row.Name}:", string.Join(',', response["owner." + row.Item])))),
-        _ => Escape(response.Single("text") ?? ""),
+        NumericVariant or ShortTextVariant or CommandVariant or ConfigVariant or EssayVariant => Escape(response.Single("text") ?? ""),
     };
 
     /// <summary>What to write, in words.</summary>
@@ -52,7 +52,7 @@ internal static class ShortAnswer
         ClozeVariant question => Blanks(question.Blanks.Select((_, at) => $"[{at + 1}]="), "빈칸마다 들어갈 말이나 수", "the word or the number that fits in each"),
         AssignmentVariant { Each: 1 } question => Blanks(question.Owners.Select(owner => $"{owner}:"), $"{RowNames(question)}을(를) 쉼표로 나누어", $"{RowNames(question)}, separated by commas"),
         AssignmentVariant question => Blanks(Rows(question).Select(row => $"{row.Name}:"), $"저마다 {question.Each}개를 쉼표로 나누어, 리더가 먼저", $"{question.Each} for each, separated by commas, with the leader first"),
-        _ => new("짧은 글", "a word or a short phrase"),
+        ShortTextVariant or EssayVariant => new("짧은 글", "a word or a short phrase"),
     };
 
     /// <summary>What was typed, on one line.</summary>

@@ -63,7 +63,8 @@ public static class CorrectedKey
                 then.Of == now.Of && then.Each == now.Each && then.Items.ToHashSet().SetEquals(now.Items) && then.Owners.ToHashSet().SetEquals(now.Owners)
                     ? now with { Head = head, Items = then.Items, Owners = then.Owners }
                     : null,
-            _ => null,
+            (SingleChoiceVariant or MultipleChoiceVariant or TrueFalseVariant or NumericVariant or ShortTextVariant or ClozeVariant
+                or OrderingVariant or MatchingVariant or CommandVariant or ConfigVariant or AssignmentVariant or EssayVariant, _) => null,
         };
         return corrected is null ? (null, new("보기나 항목이 바뀌었습니다.", "Its choices or items have changed.")) : (corrected, null);
     }

@@ -24,7 +24,7 @@ public static class WrongResponses
         ConfigVariant { Answers.Count: 1 } question => Config(question),
         AssignmentVariant { Rule: AssignmentRule.Exact } question => Assignment(question),
         AssignmentVariant question => [(Response.Of([.. question.Items.Select(item => ("owner." + item, question.Owners.Take(question.Each).ToArray()))]), "the same owners in every row")],
-        _ => [],
+        CommandVariant or ConfigVariant or EssayVariant => [],
     };
 
     // Every choice that is marked though it should not be, or the other way round; all marked.
@@ -39,7 +39,7 @@ public static class WrongResponses
     {
         MenuBlank menu => menu.Options.Where(option => !option.Correct).Select(option => (With(question, blank.Field, option.Key), $"blank {blank.Name} = “{option.Text.Ko}”")),
         NumberBlank number => [(With(question, blank.Field, new Value.Number(Off(number.Answer, number.Tolerance)).ToString()), $"blank {blank.Name} out of tolerance")],
-        _ => [(With(question, blank.Field, blank.RightValue + "x!"), $"blank {blank.Name} with a longer text")],
+        TextBlank => [(With(question, blank.Field, blank.RightValue + "x!"), $"blank {blank.Name} with a longer text")],
     };
 
     private static IEnumerable<(Response, string)> Ordering(OrderingVariant question)

@@ -8,7 +8,7 @@ using KafkaQuiz.Labs.Programs.Exercises;
 namespace KafkaQuiz.Authoring.Mistakes;
 
 /// <summary>What is known of the starter of an instructor's programming lab.</summary>
-internal enum StarterTrial
+public enum StarterTrial
 {
     NotRun,
 
@@ -22,7 +22,7 @@ internal enum StarterTrial
 }
 
 /// <summary>What the author's own runs have shown of a lab as it is now.</summary>
-internal sealed record ProgramTrials(bool ModelPasses, StarterTrial Starter);
+public sealed record ProgramTrials(bool ModelPasses, StarterTrial Starter);
 
 /// <summary>Decides whether an instructor's programming lab may be published. It runs no program.</summary>
 internal static class ProgramProof

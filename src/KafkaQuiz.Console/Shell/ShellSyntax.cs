@@ -57,7 +57,7 @@ internal enum RedirectKind
 internal sealed record Redirect(RedirectKind Kind, int Stream, Word Target);
 
 /// <summary>One command of a pipeline.</summary>
-internal abstract record Command(IReadOnlyList<Redirect> Redirects);
+internal closed record Command(IReadOnlyList<Redirect> Redirects);
 
 /// <summary>Words: a tool or a small command with its arguments.</summary>
 internal sealed record SimpleCommand(IReadOnlyList<Word> Words, IReadOnlyList<Redirect> Redirects) : Command(Redirects);

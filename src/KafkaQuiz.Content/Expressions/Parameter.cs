@@ -4,7 +4,7 @@ namespace KafkaQuiz.Content.Expressions;
 
 /// <summary>A parameter of a question or a lab.</summary>
 /// <param name="Name">As texts and expressions call it.</param>
-public abstract record Parameter(string Name)
+public closed record Parameter(string Name)
 {
     /// <summary>True for a value that a learner is to find out: it is drawn apart from the others and never told. Labs only.</summary>
     public bool IsSecret { get; init; }

@@ -5,7 +5,7 @@ using KafkaQuiz.Protocol;
 namespace KafkaQuiz.Content.Expressions;
 
 /// <summary>A part of an expression.</summary>
-internal abstract record Term
+internal closed record Term
 {
     public abstract Value Evaluate(IReadOnlyDictionary<string, Value> values);
 

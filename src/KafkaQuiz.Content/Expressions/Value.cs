@@ -3,7 +3,7 @@ using System.Globalization;
 namespace KafkaQuiz.Content.Expressions;
 
 /// <summary>A value of a parameter or an expression: a number, a text, or a truth.</summary>
-public abstract record Value
+public closed record Value
 {
     private Value()
     {

@@ -2,7 +2,7 @@ namespace KafkaQuiz.Content.Figures;
 
 /// <summary>A figure that is drawn from data, written as a fenced block <c>figure</c> in any Markdown text of the content.</summary>
 /// <param name="Alt">What it shows, for who does not see it.</param>
-public abstract record Figure(string Alt);
+public closed record Figure(string Alt);
 
 /// <summary>Partitions as rows of records with their offsets.</summary>
 /// <param name="Alt">What it shows.</param>

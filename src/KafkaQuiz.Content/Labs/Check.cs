@@ -4,7 +4,7 @@ namespace KafkaQuiz.Content.Labs;
 /// What must be seen of a cluster: a closed vocabulary, one sealed record per check in <c>Labs/Checks</c>, each with its reader beside it and
 /// one line in <see cref="CheckForms"/>. A check says what; how it is seen is the grader's.
 /// </summary>
-public abstract record Check
+public closed record Check
 {
     /// <summary>The checks that it is made of.</summary>
     public virtual IReadOnlyList<Check> Within => [];

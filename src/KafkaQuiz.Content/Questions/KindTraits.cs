@@ -53,7 +53,6 @@ public sealed record KindTraits
     public required bool IsMarkedByHand { get; init; }
 
     /// <summary>The traits of a kind.</summary>
-    /// <exception cref="ArgumentOutOfRangeException">The kind declares none.</exception>
     public static KindTraits For(QuestionKind kind) => kind switch
     {
         QuestionKind.SingleChoice => Chosen(new("하나 고르기", "Single choice"), AnswerControl.Choices, "choice") with { AcceptsMoreAnswers = true },
@@ -78,7 +77,6 @@ public sealed record KindTraits
             AllowsSecondTry = false,
             IsMarkedByHand = true,
         },
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "This kind of question declares no traits."),
     };
 
     /// <summary>Whether a stored response may hold something that a person typed. A field that no kind declares as chosen does.</summary>

@@ -4,7 +4,7 @@ namespace KafkaQuiz.Content.Questions;
 
 /// <summary>A question as it is authored: a template that draws variants. One sealed record per kind.</summary>
 /// <param name="Info">What every kind has.</param>
-public abstract record Question(QuestionInfo Info)
+public closed record Question(QuestionInfo Info)
 {
     /// <summary>The kind, one per sealed record.</summary>
     public abstract QuestionKind Kind { get; }

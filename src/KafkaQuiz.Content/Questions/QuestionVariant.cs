@@ -8,7 +8,7 @@ namespace KafkaQuiz.Content.Questions;
 /// answer computed. It carries the answer: never send it to a client as it is.
 /// </summary>
 /// <param name="Head">What every kind has.</param>
-public abstract record QuestionVariant(VariantHead Head)
+public closed record QuestionVariant(VariantHead Head)
 {
     /// <summary>The kind, one per sealed record.</summary>
     public abstract QuestionKind Kind { get; }

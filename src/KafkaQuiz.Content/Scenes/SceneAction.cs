@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 namespace KafkaQuiz.Content.Scenes;
 
 /// <summary>What a button of the playground or a step of a scene does. Each but <see cref="Advance"/> becomes a command line.</summary>
-public abstract partial record SceneAction
+public closed partial record SceneAction
 {
     /// <summary>The number of brokers in every playground.</summary>
     public const int Brokers = 3;

@@ -29,7 +29,7 @@ public static class FactTypes
 /// no text that a person wrote.
 /// </summary>
 /// <param name="Type">One of <see cref="FactTypes"/>.</param>
-public abstract record LearnerFact([property: JsonIgnore] string Type);
+public closed record LearnerFact([property: JsonIgnore] string Type);
 
 /// <summary>An attempt was submitted.</summary>
 /// <param name="Attempt">Its id.</param>

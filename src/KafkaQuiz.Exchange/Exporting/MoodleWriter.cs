@@ -56,36 +56,35 @@ internal sealed partial class MoodleWriter(string title) : IFormatWriter
             key);
     }
 
-    private static (string Type, IEnumerable<XElement> Key) Key(QuestionVariant variant, ExportContext context)
+    private static (string Type, IEnumerable<XElement> Key) Key(QuestionVariant variant, ExportContext context) => variant switch
     {
-        switch (variant)
-        {
-            case SingleChoiceVariant single:
-                return ("multichoice", Choices(single.Choices, 100, 0, isSingle: true, context));
-            case MultipleChoiceVariant multiple:
-                return ("multichoice", MultipleChoice(multiple, context));
-            case TrueFalseVariant truth:
-                var ifTrue = Answer("true", truth.Answer ? 100 : 0, truth.WhyTrue, context);
-                return ("truefalse", [ifTrue, Answer("false", truth.Answer ? 0 : 100, truth.WhyFalse, context)]);
-            case NumericVariant numeric:
-                return ("numerical", Numeric(numeric, context));
-            case ShortTextVariant text:
-                return ("shortanswer", ShortText(text, context));
-            case EssayVariant essay:
-                return ("essay", Essay(essay, context));
-            case MatchingVariant matching:
-                return ("matching", Matching(matching, context));
-            case OrderingVariant ordering:
-                return ("ordering", Ordering(ordering, context));
-            case ClozeVariant cloze:
-                if (cloze.Scoring != ClozeScoring.PerBlank && cloze.Blanks.Count > 1)
-                    context.LoseScoring("빈칸마다 점수를 줍니다.", "Each blank is scored separately.");
-                if (cloze.Points != cloze.Blanks.Count)
-                    context.Lose("Moodle에서는 빈칸 하나가 1점입니다. 퀴즈에서 배점을 조정하세요.", "In Moodle each blank is worth 1 point. Set the mark in the quiz.");
-                return ("cloze", []);
-            default:
-                throw new ArgumentException($"Moodle XML has no form for {variant.Kind}.", nameof(variant));
-        }
+        SingleChoiceVariant single => ("multichoice", Choices(single.Choices, 100, 0, isSingle: true, context)),
+        MultipleChoiceVariant multiple => ("multichoice", MultipleChoice(multiple, context)),
+        TrueFalseVariant truth => ("truefalse", TrueFalse(truth, context)),
+        NumericVariant numeric => ("numerical", Numeric(numeric, context)),
+        ShortTextVariant text => ("shortanswer", ShortText(text, context)),
+        EssayVariant essay => ("essay", Essay(essay, context)),
+        MatchingVariant matching => ("matching", Matching(matching, context)),
+        OrderingVariant ordering => ("ordering", Ordering(ordering, context)),
+        ClozeVariant cloze => ("cloze", Cloze(cloze, context)),
+        CommandVariant or ConfigVariant or AssignmentVariant =>
+            throw new ArgumentException($"Moodle XML has no form for {variant.Kind}.", nameof(variant)),
+    };
+
+    private static XElement[] TrueFalse(TrueFalseVariant question, ExportContext context) =>
+    [
+        Answer("true", question.Answer ? 100 : 0, question.WhyTrue, context),
+        Answer("false", question.Answer ? 0 : 100, question.WhyFalse, context),
+    ];
+
+    /// <summary>The key of a cloze question is in its text.</summary>
+    private static XElement[] Cloze(ClozeVariant cloze, ExportContext context)
+    {
+        if (cloze.Scoring != ClozeScoring.PerBlank && cloze.Blanks.Count > 1)
+            context.LoseScoring("빈칸마다 점수를 줍니다.", "Each blank is scored separately.");
+        if (cloze.Points != cloze.Blanks.Count)
+            context.Lose("Moodle에서는 빈칸 하나가 1점입니다. 퀴즈에서 배점을 조정하세요.", "In Moodle each blank is worth 1 point. Set the mark in the quiz.");
+        return [];
     }
 
     private static XElement[] Essay(EssayVariant question, ExportContext context)

@@ -57,60 +57,76 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         return idents[key];
     }
 
-    private string WriteKey()
+    /// <returns>The type of question, as Canvas calls it.</returns>
+    private string WriteKey() => variant switch
     {
-        switch (variant)
-        {
-            case SingleChoiceVariant single:
-                AddChoices(single.Choices, "Single");
-                AddScore(IsChosen(single.Choices.Single(choice => choice.Correct).Key));
-                return "multiple_choice_question";
-            case MultipleChoiceVariant multiple:
-                if (multiple.Scoring != MultipleChoiceScoring.AllOrNothing)
-                    context.LoseScoring("파일에는 모두 맞혀야 점수를 받는 것으로 기록됩니다.", "The question is exported as all-or-nothing.");
-                context.Lose("Canvas는 복수 정답 문제에 자체 부분 점수 규칙을 적용할 수 있습니다.", "Canvas may apply its own partial credit to multiple answers.");
-                AddChoices(multiple.Choices, "Multiple");
-                var tests = multiple.Choices.Select(choice => choice.Correct ? IsChosen(choice.Key) : new("not", IsChosen(choice.Key)));
-                AddScore(new XElement("and", tests));
-                return "multiple_answers_question";
-            case TrueFalseVariant truth:
-                AddResponse(Response, "Single", null, [Label("true", "True", false), Label("false", "False", false)]);
-                AddFeedback(Ident("true") + "_fb", IsChosen("true"), context.Html(truth.WhyTrue));
-                AddFeedback(Ident("false") + "_fb", IsChosen("false"), context.Html(truth.WhyFalse));
-                AddScore(IsChosen(truth.Answer ? "true" : "false"));
-                return "true_false_question";
-            case NumericVariant numeric:
-                WriteNumeric(numeric);
-                return "numerical_question";
-            case ShortTextVariant text:
-                AddTypedResponse("String");
-                NameTextLosses(text.Matches);
-                NameMistakeLosses([.. text.Mistakes.Select(mistake => mistake.Credit)]);
-                AddScore(context.AcceptedTexts(text.Matches, "text").Select(answer => Test(answer)));
-                return "short_answer_question";
-            case EssayVariant essay:
-                AddTypedResponse("String");
-                if (essay.Rubric.Count > 0 || essay.Notes is not null)
-                    context.Lose("채점 기준과 채점자용 메모는 내보내지 않습니다.", "The rubric and the notes for markers are left out.");
-                return "essay_question";
-            case MatchingVariant matching:
-                WriteMatching(matching);
-                return "matching_question";
-            case OrderingVariant ordering:
-                if (ordering.Scoring != OrderingScoring.Exact)
-                    context.LoseScoring("순서가 모두 맞아야 점수를 줍니다.", "Points are awarded only if the whole order is correct.");
-                context.Lose("Canvas의 Classic Quizzes에는 순서 배열 유형이 없습니다.", "Canvas's Classic Quizzes have no ordering questions.");
-                AddResponse(Response, "Ordered", null, ordering.Items.Select(item => Label(item.Key, context.Html(item.Text), true)));
-                AddScore(ordering.InOrder.Select(item => IsChosen(item.Key)));
-                return "ordering_question";
-            case ClozeVariant cloze:
-                return WriteCloze(cloze);
-            default:
-                throw new InvalidOperationException($"QTI has no form for {variant.Kind}.");
-        }
+        SingleChoiceVariant single => WriteSingleChoice(single),
+        MultipleChoiceVariant multiple => WriteMultipleChoice(multiple),
+        TrueFalseVariant truth => WriteTrueFalse(truth),
+        NumericVariant numeric => WriteNumeric(numeric),
+        ShortTextVariant text => WriteShortText(text),
+        EssayVariant essay => WriteEssay(essay),
+        MatchingVariant matching => WriteMatching(matching),
+        OrderingVariant ordering => WriteOrdering(ordering),
+        ClozeVariant cloze => WriteCloze(cloze),
+        CommandVariant or ConfigVariant or AssignmentVariant => throw new InvalidOperationException($"QTI has no form for {variant.Kind}."),
+    };
+
+    private string WriteSingleChoice(SingleChoiceVariant single)
+    {
+        AddChoices(single.Choices, "Single");
+        AddScore(IsChosen(single.Choices.Single(choice => choice.Correct).Key));
+        return "multiple_choice_question";
     }
 
-    private void WriteNumeric(NumericVariant question)
+    private string WriteMultipleChoice(MultipleChoiceVariant multiple)
+    {
+        if (multiple.Scoring != MultipleChoiceScoring.AllOrNothing)
+            context.LoseScoring("파일에는 모두 맞혀야 점수를 받는 것으로 기록됩니다.", "The question is exported as all-or-nothing.");
+        context.Lose("Canvas는 복수 정답 문제에 자체 부분 점수 규칙을 적용할 수 있습니다.", "Canvas may apply its own partial credit to multiple answers.");
+        AddChoices(multiple.Choices, "Multiple");
+        var tests = multiple.Choices.Select(choice => choice.Correct ? IsChosen(choice.Key) : new("not", IsChosen(choice.Key)));
+        AddScore(new XElement("and", tests));
+        return "multiple_answers_question";
+    }
+
+    private string WriteTrueFalse(TrueFalseVariant truth)
+    {
+        AddResponse(Response, "Single", null, [Label("true", "True", false), Label("false", "False", false)]);
+        AddFeedback(Ident("true") + "_fb", IsChosen("true"), context.Html(truth.WhyTrue));
+        AddFeedback(Ident("false") + "_fb", IsChosen("false"), context.Html(truth.WhyFalse));
+        AddScore(IsChosen(truth.Answer ? "true" : "false"));
+        return "true_false_question";
+    }
+
+    private string WriteShortText(ShortTextVariant text)
+    {
+        AddTypedResponse("String");
+        NameTextLosses(text.Matches);
+        NameMistakeLosses([.. text.Mistakes.Select(mistake => mistake.Credit)]);
+        AddScore(context.AcceptedTexts(text.Matches, "text").Select(answer => Test(answer)));
+        return "short_answer_question";
+    }
+
+    private string WriteEssay(EssayVariant essay)
+    {
+        AddTypedResponse("String");
+        if (essay.Rubric.Count > 0 || essay.Notes is not null)
+            context.Lose("채점 기준과 채점자용 메모는 내보내지 않습니다.", "The rubric and the notes for markers are left out.");
+        return "essay_question";
+    }
+
+    private string WriteOrdering(OrderingVariant ordering)
+    {
+        if (ordering.Scoring != OrderingScoring.Exact)
+            context.LoseScoring("순서가 모두 맞아야 점수를 줍니다.", "Points are awarded only if the whole order is correct.");
+        context.Lose("Canvas의 Classic Quizzes에는 순서 배열 유형이 없습니다.", "Canvas's Classic Quizzes have no ordering questions.");
+        AddResponse(Response, "Ordered", null, ordering.Items.Select(item => Label(item.Key, context.Html(item.Text), true)));
+        AddScore(ordering.InOrder.Select(item => IsChosen(item.Key)));
+        return "ordering_question";
+    }
+
+    private string WriteNumeric(NumericVariant question)
     {
         AddTypedResponse("Decimal");
         decimal margin = Margin(question.Tolerance, question.Answer);
@@ -119,9 +135,10 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
         NameMistakeLosses([.. question.Mistakes.Select(mistake => mistake.Credit)]);
         if (question.Unit is { } unit)
             context.LoseGrading($"단위({unit}) 없이 숫자만 입력해야 합니다.", $"The number must be typed without its unit ({unit}).");
+        return "numerical_question";
     }
 
-    private void WriteMatching(MatchingVariant question)
+    private string WriteMatching(MatchingVariant question)
     {
         if (question.Scoring != MatchingScoring.PerPair)
             context.LoseScoring("짝마다 점수를 줍니다.", "Each pair is scored separately.");
@@ -131,6 +148,7 @@ internal sealed class QtiItemWriter(QuestionVariant variant, ExportContext conte
             AddResponse("response_" + Ident(left.Key), "Single", Material(context.Html(left.Text), true), labels);
             AddScore(IsChosen(left.RightKey, "response_" + Ident(left.Key)), question.Lefts.Count);
         }
+        return "matching_question";
     }
 
     private string WriteCloze(ClozeVariant question)

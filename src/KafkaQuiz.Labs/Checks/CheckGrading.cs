@@ -8,7 +8,7 @@ namespace KafkaQuiz.Labs.Checks;
 internal static class CheckGrading
 {
     /// <summary>The result withholds nothing. Only <see cref="Verdicts.Rendering.VerdictRenderer"/> makes it fit for a learner.</summary>
-    public static CheckVerdict Evaluate(Check check, Scene scene) => CheckKind.For(check).Evaluate(check, scene);
+    public static CheckVerdict Evaluate(Check check, Scene scene) => CheckKinds.For(check).Evaluate(check, scene);
 
     /// <summary>What the check and all its parts measure. A part that cannot be graded measures nothing.</summary>
     public static IReadOnlyList<Measurement> Measure(Check check, Scene scene) => [.. Evaluate(check, scene).ListAllMeasurements()];

@@ -22,7 +22,7 @@ public static class ExpectedValues
             AnswerNumber number => [DescribeAnswer(lab, number.Answer, LocalizedText.Same(DescribeRange(number)))],
             AnswerFact { Fact.Name: var name } fact =>
                 [DescribeAnswer(lab, fact.Answer, new($"= 학습자 클러스터의 `{name}`", $"= `{name}` in the learner's cluster"))],
-            _ => [TemplateReader.Author.Render(CheckKind.For(check).DescribeRequirement(check))],
+            _ => [TemplateReader.Author.Render(CheckKinds.For(check).DescribeRequirement(check))],
         };
     }
 

@@ -22,7 +22,7 @@ internal static class IncidentChecks
                 "You opened the review, so grading has ended. The points that you had earned are kept.")),
             RecoveryCheck recovery => Recovery(recovery, seen),
             DiagnosisCheck diagnosis => Diagnosis(diagnosis, seen, scene.Now.Answers),
-            _ => Damage((NoDamageCheck)check, seen, scene.Now.Answers),
+            NoDamageCheck damage => Damage(damage, seen, scene.Now.Answers),
         };
         return CheckVerdict.Of(Subject.Application.Truth(Quantities.Rule, holds, wanted: true), expected, observed, reading.Source);
     }
@@ -33,7 +33,7 @@ internal static class IncidentChecks
             $"원인을 없앤 뒤 서비스가 {minutes}분 동안 증상 없이 동작해야 합니다.",
             $"With the cause removed, the service must run for {minutes} minutes without symptoms."),
         DiagnosisCheck => new("장애의 원인을 고르고, 그 근거를 입력해야 합니다.", "You must choose the cause of the incident and enter the evidence for it."),
-        _ => new(
+        NoDamageCheck => new(
             "복구 중에 이벤트가 유실되거나 중복 처리되면 안 됩니다. 내구성을 낮추거나 필요 없는 위험한 변경을 남겨서도 안 됩니다.",
             "Your repair must not lose or repeat events, weaken durability, or leave an unneeded risky change in place."),
     };

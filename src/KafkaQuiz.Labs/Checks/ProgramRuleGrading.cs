@@ -76,7 +76,6 @@ internal static class ProgramRuleGrading
         ProgramRule.Atomic => CommitRules.Atomic(history),
         ProgramRule.StaysInGroup => MembershipRule.FindViolation(history),
         ProgramRule.Clients => null,
-        _ => throw new ArgumentOutOfRangeException(nameof(rule), rule, null),
     };
 
     private static LocalizedText ExpectedOfExercise(ProgramRuleCheck check) => check.Rule switch

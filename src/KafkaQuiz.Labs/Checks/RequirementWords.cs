@@ -94,7 +94,7 @@ internal static class RequirementWords
     }
 
     private static IEnumerable<Phrase> DescribeParts(Check check) =>
-        check.Within.Select(part => CheckKind.For(part).DescribeRequirement(part));
+        check.Within.Select(part => CheckKinds.For(part).DescribeRequirement(part));
 
     private static IEnumerable<Phrase> ListBounds(string key, NumberCondition range)
     {

@@ -48,7 +48,7 @@ internal sealed record Slot(SlotKind Kind, string Key, Wording Shown, Wording Hi
     /// <summary>A phrase that contains the fact which the check's kind declares that it gives away.</summary>
     public static Phrase ForFact(Check check, Phrase shown, Phrase hidden)
     {
-        string fact = CheckKind.For(check).FactInSlot
+        string fact = CheckKinds.For(check).FactInSlot
             ?? throw new InvalidOperationException($"{check.GetType().Name} does not declare the fact that it gives away.");
         return Create(SlotKind.Fact, fact, shown, hidden);
     }

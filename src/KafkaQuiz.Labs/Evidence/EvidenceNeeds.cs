@@ -250,7 +250,7 @@ public sealed class EvidenceNeeds
     internal static EvidenceNeeds Of(IEnumerable<Check> checks)
     {
         var needs = new EvidenceNeeds();
-        foreach (var check in checks) CheckKind.For(check).AddNeeds(check, needs);
+        foreach (var check in checks) CheckKinds.For(check).AddNeeds(check, needs);
         return needs;
     }
 }

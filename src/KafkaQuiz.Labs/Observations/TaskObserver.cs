@@ -102,7 +102,7 @@ internal sealed class TaskObserver(Lab lab, Scene scene)
 
         var causes = ListCauses(verdict);
         string key = Keys.Create(task.Id, check, causes, details);
-        var row = isAnswer ? expected : CheckKind.For(check).DescribeRequirement(check);
+        var row = isAnswer ? expected : CheckKinds.For(check).DescribeRequirement(check);
         var finding = CreateFinding(task, key, expected, row, observed);
         return AmountKey.Parse(finding.Key) is null ? finding : finding with { NearestAllowed = FindNearestAllowed(causes[0]) };
     }

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Labs.Tallies;
 /// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for all.</param>
 /// <param name="Since">Only records written since then, or null for all.</param>
-internal abstract record RecordQuestion(string Topic, int? Partition, Since? Since)
+internal closed record RecordQuestion(string Topic, int? Partition, Since? Since)
 {
     /// <summary>The text that it is known by.</summary>
     public string Id => string.Concat(

@@ -54,5 +54,5 @@ internal sealed record CheckSubject(CheckSubject.Kind Aspect, string Name, strin
         return Aspect == other.Aspect && (Detail is null || other.Detail is null || Detail == other.Detail);
     }
 
-    private static CheckSubject[] From(Check check) => CheckKind.For(check).ListSubjects(check);
+    private static CheckSubject[] From(Check check) => CheckKinds.For(check).ListSubjects(check);
 }

@@ -127,7 +127,7 @@ public sealed class LabLook(Lab lab, IReplayCluster cluster) : IAsyncDisposable
     public async Task<CheckVerdict> CheckAsync(Check check, CancellationToken cancel)
     {
         var asked = new EvidenceNeeds();
-        foreach (var part in check.Everything()) CheckKind.For(part).AddNeeds(part, asked);
+        foreach (var part in check.Everything()) CheckKinds.For(part).AddNeeds(part, asked);
         return CheckGrading.Evaluate(check, new Scene(await CollectAsync(asked, cancel), _baseline, _memory.Marks));
     }
 

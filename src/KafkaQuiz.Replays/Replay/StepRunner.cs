@@ -26,27 +26,23 @@ public sealed class StepRunner(IReplayCluster cluster, LabLook look) : IAsyncDis
     /// <summary>Whether a <c>wait</c> goes on past its <c>at-most</c> in real time, in case the machine is merely slow.</summary>
     internal bool ExtendsWaits { get; set; } = true;
 
-    public async Task RunAsync(LabStep step, CancellationToken cancel)
+    public async Task RunAsync(LabStep step, CancellationToken cancel) => await (step switch
     {
-        switch (step)
-        {
-            case CreateTopic create: await CreateAsync(create, cancel); break;
-            case DeleteTopic delete: await DeleteAsync(delete, cancel); break;
-            case Produce produce: await ProducerSteps.RunAsync(await ServersAsync(cancel), produce, cluster.Time, cancel); break;
-            case Consume consume: await ClientAsync(servers => ConsumeSteps.Run(servers, consume, cancel), cancel); break;
-            case RunProgram program: await cluster.RunProgramAsync(program, cancel); break;
-            case Copy copy: await ClientAsync(servers => CopySteps.Run(servers, copy, cluster.Time, cancel), cancel); break;
-            case CommitOffset commit: await ClientAsync(servers => ConsumeSteps.Commit(servers, commit), cancel); break;
-            case ConsoleStep console: await cluster.RunAsync(console, cancel); break;
-            case Content.Labs.Steps.Interrupt interrupt: await cluster.InterruptAsync(interrupt.Number, cancel); break;
-            case Answer answer: await look.AnswerAsync(answer, cancel); break;
-            case WriteFile file: await cluster.WriteFileAsync(file.Path, file.Text, cancel); break;
-            case BrokerStep broker: await ActAsync(broker, cancel); break;
-            case Advance advance: await look.PassAsync(advance.Span, TimeSpan.FromSeconds(5), cancel); break;
-            case WaitFor wait: await WaitAsync(wait, cancel); break;
-            default: throw new InvalidOperationException($"No runner for {step.GetType().Name}.");
-        }
-    }
+        CreateTopic create => CreateAsync(create, cancel),
+        DeleteTopic delete => DeleteAsync(delete, cancel),
+        Produce produce => ProducerSteps.RunAsync(await ServersAsync(cancel), produce, cluster.Time, cancel),
+        Consume consume => ClientAsync(servers => ConsumeSteps.Run(servers, consume, cancel), cancel),
+        RunProgram program => cluster.RunProgramAsync(program, cancel),
+        Copy copy => ClientAsync(servers => CopySteps.Run(servers, copy, cluster.Time, cancel), cancel),
+        CommitOffset commit => ClientAsync(servers => ConsumeSteps.Commit(servers, commit), cancel),
+        ConsoleStep console => cluster.RunAsync(console, cancel),
+        Content.Labs.Steps.Interrupt interrupt => cluster.InterruptAsync(interrupt.Number, cancel),
+        Answer answer => look.AnswerAsync(answer, cancel),
+        WriteFile file => cluster.WriteFileAsync(file.Path, file.Text, cancel),
+        BrokerStep broker => ActAsync(broker, cancel),
+        Advance advance => look.PassAsync(advance.Span, TimeSpan.FromSeconds(5), cancel),
+        WaitFor wait => WaitAsync(wait, cancel),
+    });
 
     public async ValueTask DisposeAsync()
     {

@@ -71,7 +71,6 @@ public sealed record RosterNote(RosterCause Cause, RosterField? Field = null, st
         RosterCause.HalfName => new(
             $"{Value} 열에는 성과 이름 중 하나만 있습니다. 이름 열과 성 열을 확인하고 다시 읽으세요.",
             $"Column {Value} has only a part of the name. Check the name and family name columns, and read the file again."),
-        _ => throw new InvalidOperationException($"{Cause} has no sentence."),
     };
 
     private string Of(Language language) => Field?.Title().In(language) ?? "";

@@ -1,7 +1,7 @@
 namespace KafkaQuiz.Sheets.Rosters;
 
 /// <summary>What came of a file: a <see cref="Roster"/> or a <see cref="RefusedRoster"/>.</summary>
-public abstract record RosterReading;
+public closed record RosterReading;
 
 /// <summary>The file could not be read as a roster.</summary>
 /// <param name="Refusal">Why, and what to do.</param>

@@ -37,7 +37,6 @@ public sealed record RosterRefusal(RosterRefusalCause Cause, long? Limit = null,
         RosterRefusalCause.UnknownEncoding => new("파일의 문자 인코딩을 알 수 없습니다.", "The file's character encoding is not recognised."),
         RosterRefusalCause.NoTitles => new("'학번', '이름', '이메일' 같은 열 제목을 찾지 못했습니다.", "No column headers such as 'Student ID', 'Name' or 'Email' were found."),
         RosterRefusalCause.NoSuchSheet => new($"'{Name}' 시트가 없습니다.", $"There is no sheet '{Name}'."),
-        _ => throw new InvalidOperationException($"{Cause} has no sentence."),
     };
 
     /// <summary>What to do about it.</summary>

@@ -147,7 +147,7 @@ public static class LevelDriver
     {
         if (await bench.ServingAsync([]) is not { } servers) return false;
         var needs = new EvidenceNeeds();
-        foreach (var part in check.Everything()) CheckKind.For(part).AddNeeds(part, needs);
+        foreach (var part in check.Everything()) CheckKinds.For(part).AddNeeds(part, needs);
 
         var target = ClusterTarget.Of(servers) with { Where = bench.WhereAsync, Journal = bench.JournalAsync, Access = bench.GraderAccess };
         try

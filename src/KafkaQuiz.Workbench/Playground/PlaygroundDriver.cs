@@ -69,12 +69,7 @@ public static class PlaygroundDriver
     {
         ArgumentNullException.ThrowIfNull(bench);
         ArgumentNullException.ThrowIfNull(action);
-        if (action is SceneAction.Advance advance)
-        {
-            await bench.Machine.AdvanceAsync(advance.Span);
-            return new(null, null);
-        }
-
+        if (action is SceneAction.Advance advance) await bench.Machine.AdvanceAsync(advance.Span);
         var outcome = await ChooseCommandAsync(bench, action);
         if (outcome.Command is not { } command) return outcome;
         return bench.Terminal.TryRun(command) ? outcome : new(null, Busy);
@@ -101,7 +96,7 @@ public static class PlaygroundDriver
             SceneAction.StartBroker start when !IsUp(bench, start.Broker) => new(PlaygroundCommands.StartBroker(start.Broker), null),
             SceneAction.StartBroker start =>
                 new(null, new($"{start.Broker}번 브로커는 아직 실행 중입니다.", $"Broker {start.Broker} is still running.")),
-            _ => throw new ArgumentOutOfRangeException(nameof(action)),
+            SceneAction.Advance => new(null, null),
         };
     }
 

@@ -37,7 +37,8 @@ public sealed class CheckKindContractTests
     [MemberData(nameof(Kinds))]
     public void A_kind_is_declared_and_its_verdict_is_stored_as_plain_sentences(string name)
     {
-        var kind = Assert.Single(CheckKind.All, kind => kind.CheckType.Name == name);
+        var kind = CheckKinds.For(ListExamples(name).First().Check);
+        Assert.Equal(name, kind.CheckType.Name);
         if (kind.FactInSlot is { } fact) Assert.Contains(fact, Fact.Names);
 
         Assert.All(ListExamples(name), example =>
@@ -57,7 +58,7 @@ public sealed class CheckKindContractTests
     public void A_subject_is_something_that_the_check_reads_and_a_check_of_the_journal_is_no_goal(string name) =>
         Assert.All(ListExamples(name).Select(example => example.Check), check =>
         {
-            var (kind, needs) = (CheckKind.For(check), new EvidenceNeeds());
+            var (kind, needs) = (CheckKinds.For(check), new EvidenceNeeds());
             kind.AddNeeds(check, needs);
             string?[] read =
                 [.. needs.Topics, .. needs.Configs.Keys, .. check.Answers, Read<string>(check, "Group"), Read<string>(check, "Key")];
@@ -132,7 +133,7 @@ public sealed class CheckKindContractTests
             Partition = Read<int?>(check, "Partition") ?? 0,
             Broker = Read<int?>(check, "Broker") ?? 1,
         })
-        .FirstOrDefault(fact => CheckKind.For(check).FactInSlot == fact.Name || CheckKind.For(check).States(check, fact));
+        .FirstOrDefault(fact => CheckKinds.For(check).FactInSlot == fact.Name || CheckKinds.For(check).States(check, fact));
 
     private static T? Read<T>(Check check, string property) =>
         check.GetType().GetProperty(property)?.GetValue(check) is T value ? value : default;

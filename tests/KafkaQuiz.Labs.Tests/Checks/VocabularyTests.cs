@@ -66,7 +66,7 @@ public sealed class VocabularyTests
     {
         foreach (var example in CheckExamples.All)
         {
-            CheckKind.For(example.Check).AddNeeds(example.Check, new EvidenceNeeds());
+            CheckKinds.For(example.Check).AddNeeds(example.Check, new EvidenceNeeds());
             // Nothing was collected: a check that needs more than the cluster itself must say so rather than fail the learner.
             if (example.Check is BrokerCount or LiveBrokers || example.Check.Answers.Count > 0 || example.Check is BrokerConfig { Broker: 7 }) continue;
             var verdict = CheckGrading.Evaluate(example.Check, new Scene(TestEvidence.Empty, null));

@@ -104,7 +104,7 @@ public sealed class MissingRightsTests : IAsyncLifetime
     private async Task<CheckVerdict> JudgeAsync(Check check)
     {
         var needs = new EvidenceNeeds();
-        CheckKind.For(check).AddNeeds(check, needs);
+        CheckKinds.For(check).AddNeeds(check, needs);
         await using var connection = await ClusterConnection.OpenAsync(Target(), new EgressPolicy(), TimeProvider.System, Cancel);
         return CheckGrading.Evaluate(check, new Scene(await connection.CollectAsync(needs, null, null, Cancel), null));
     }

@@ -15,7 +15,8 @@ internal static class ShownText
         OrderingVariant question => [variant.Ask, .. question.Items.Select(item => item.Text)],
         MatchingVariant question => [variant.Ask, .. question.Lefts.Select(left => left.Text), .. question.Rights.Select(right => right.Text)],
         ClozeVariant question => [variant.Ask, question.Text, .. question.Blanks.OfType<MenuBlank>().SelectMany(menu => menu.Options).Select(option => option.Text)],
-        _ => [variant.Ask],
+        TrueFalseVariant or AssignmentVariant or NumericVariant or ShortTextVariant
+            or CommandVariant or ConfigVariant or EssayVariant => [variant.Ask],
     };
 
     /// <summary>The same as one text.</summary>

@@ -23,7 +23,7 @@ public sealed record DiagnosisCheck(string Cause, IncidentEvidence Evidence) : I
 }
 
 /// <summary>A check of one of the three tasks that every incident has. Authors do not write these.</summary>
-public abstract record IncidentCheck : Check
+public closed record IncidentCheck : Check
 {
     public override bool NeedsJournal => true;
 }

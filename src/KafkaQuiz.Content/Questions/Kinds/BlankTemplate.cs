@@ -8,7 +8,7 @@ namespace KafkaQuiz.Content.Questions.Kinds;
 /// <summary>A blank of a cloze as it is authored.</summary>
 /// <param name="Name">As in <c>[[name]]</c>.</param>
 /// <param name="Why">Markdown template.</param>
-public abstract record BlankTemplate(string Name, LocalizedText Why)
+public closed record BlankTemplate(string Name, LocalizedText Why)
 {
     private static readonly MapShape menu = new(
         Key.Required("choices", new RelaxedShape(new ListShape(LocalizedShape.Any, 2, 8), new ListShape(LocalizedShape.Any, 2, 20))), Key.Required("answer", LocalizedShape.Any), Key.RequiredInCourse("why", QuestionShapes.Why));

@@ -5,7 +5,7 @@ namespace KafkaQuiz.Content.Questions.Kinds;
 /// <summary>A blank of a cloze as shown.</summary>
 /// <param name="Name">As in <c>[[name]]</c>.</param>
 /// <param name="Why">Why the answer is right, Markdown.</param>
-public abstract record VariantBlank(string Name, LocalizedText Why)
+public closed record VariantBlank(string Name, LocalizedText Why)
 {
     /// <summary>The field of a response that fills this blank.</summary>
     public string Field => "blank." + Name;

@@ -14,7 +14,7 @@ internal sealed record Document(List<Block> Blocks)
 /// <param name="Reason">Why nothing of it is among the blocks.</param>
 internal sealed record UnreadPage(int Number, LocalizedText Reason);
 
-internal abstract record Block;
+internal closed record Block;
 
 /// <param name="Inlines">An automatic number or bullet is its first run.</param>
 internal sealed record Paragraph(List<Inline> Inlines) : Block;
@@ -30,7 +30,7 @@ internal sealed record Cell(List<Block> Blocks, int Column)
     public int RowSpan { get; set; } = 1;
 }
 
-internal abstract record Inline;
+internal closed record Inline;
 
 internal sealed record Run(string Text, RunFormat Format = default) : Inline;
 

@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
@@ -8,23 +7,10 @@ namespace KafkaQuiz.Labs.Checks.Kinds;
 /// <summary>What the grader knows about one kind of check. Each is declared once, as a <see cref="CheckKind{TCheck}"/>.</summary>
 internal abstract class CheckKind
 {
-    private static readonly FrozenDictionary<Type, CheckKind> byType = new[]
-        {
-            LogicKinds.All, ClusterKinds.All, TopicKinds.All, RecordKinds.All, GroupKinds.All, JournalKinds.All, AnswerKinds.All,
-            ApplicationKinds.All, ComponentKinds.All, SecurityKinds.All, RuleKinds.All,
-        }
-        .SelectMany(kinds => kinds)
-        .ToFrozenDictionary(kind => kind.CheckType);
-
-    public static IReadOnlyList<CheckKind> All => byType.Values;
-
     public abstract Type CheckType { get; }
 
     /// <summary>The fact that its observation puts in a <see cref="Slot"/>; null if it has no such slot.</summary>
     public abstract string? FactInSlot { get; }
-
-    public static CheckKind For(Check check) => byType.GetValueOrDefault(check.GetType())
-        ?? throw new InvalidOperationException($"No kind is declared for {check.GetType().Name}.");
 
     public abstract CheckVerdict Evaluate(Check check, Scene scene);
 

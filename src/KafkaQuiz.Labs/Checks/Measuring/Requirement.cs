@@ -3,7 +3,7 @@ using KafkaQuiz.Content.Labs;
 namespace KafkaQuiz.Labs.Checks.Measuring;
 
 /// <summary>What a measured value must be.</summary>
-internal abstract record Requirement
+internal closed record Requirement
 {
     private Requirement()
     {

@@ -21,11 +21,11 @@ internal sealed class TaskRow
     {
         (Task, Check) = (task, check);
         _leaves = [.. check.Everything().Where(part => part.Within.Count == 0)];
-        _subjects = [.. _leaves.SelectMany(leaf => CheckKind.For(leaf).ListSubjects(leaf))];
+        _subjects = [.. _leaves.SelectMany(leaf => CheckKinds.For(leaf).ListSubjects(leaf))];
         Rule = FindRule(check);
         Topics = [.. _subjects.Select(FindTopic).OfType<string>().Distinct()];
         CountsSinceTask = _leaves.Exists(leaf => leaf.Marks.Count > 0);
-        IsLimit = _leaves.Exists(leaf => leaf is not JournalCheck && CheckKind.For(leaf).GetRole(leaf) == CheckRole.Condition);
+        IsLimit = _leaves.Exists(leaf => leaf is not JournalCheck && CheckKinds.For(leaf).GetRole(leaf) == CheckRole.Condition);
         Earlier = ofEarlierTasks.FindAll(other => other.Rule is null && IsAboutSameThing(other));
         Repeats = Earlier.LastOrDefault(other => other.Check == check);
         CountSources = IsCountOf(CheckSubject.Kind.GroupOffsets) ? ofEarlierTasks.FindAll(MayDetermineCount) : [];

@@ -46,7 +46,7 @@ internal sealed partial class AskedValues(Lab lab, IReadOnlyList<Check> open, Sc
         if (observers.Count == 0) return false;
 
         var facts = open.OfType<AnswerFact>().Select(question => question.Fact);
-        if (facts.Any(fact => observers.Exists(observer => CheckKind.For(observer).States(observer, fact)) && Exists(fact))) return true;
+        if (facts.Any(fact => observers.Exists(observer => CheckKinds.For(observer).States(observer, fact)) && Exists(fact))) return true;
 
         // A fixed answer does not say what it is about, so any value that the observation shows counts.
         var (korean, english) = (learner.ListValues(report.Ko).ToList(), learner.ListValues(report.En).ToList());

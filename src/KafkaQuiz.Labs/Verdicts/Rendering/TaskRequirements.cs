@@ -40,7 +40,7 @@ public static class TaskRequirements
         };
         var listed = parts.FindAll(part => IsListed(task, part));
         var sentences = listed
-            .Select(part => reader.Render(RequirementWords.DescribeSpread(part, listed) ?? CheckKind.For(part).DescribeRequirement(part)))
+            .Select(part => reader.Render(RequirementWords.DescribeSpread(part, listed) ?? CheckKinds.For(part).DescribeRequirement(part)))
             .Distinct()
             .ToList();
         if (parts.Exists(part => !IsListed(task, part))) sentences.Add(toFindOut);

@@ -25,8 +25,7 @@ internal sealed record AnswerWords(IReadOnlyList<string> Texts, bool AreTyped)
             ClozeVariant cloze => Typed(cloze.Blanks.Select(
                 blank => blank is MenuBlank menu ? menu.Options.FirstOrDefault(option => option.Key == response.Single(blank.Field))?.Text.Shown() : response.Single(blank.Field))),
             AssignmentVariant assignment => Typed(assignment.Items.Select(row => $"{row}: {string.Join(", ", response["owner." + row])}")),
-            _ when KindTraits.For(variant.Kind).Control is AnswerControl.Text or AnswerControl.LongText => Typed([response.Single("text")]),
-            _ => throw new NotSupportedException($"No words for an answer to {variant.Kind}."),
+            NumericVariant or ShortTextVariant or CommandVariant or ConfigVariant or EssayVariant => Typed([response.Single("text")]),
         };
     }
 

@@ -43,7 +43,6 @@ internal static class Words
         AssignmentVariant { Of: AssignmentOf.Replicas, Each: 1 } => T("파티션마다 브로커를 고르세요.", "Choose a broker for each partition."),
         AssignmentVariant { Of: AssignmentOf.Replicas } => T("파티션마다 브로커를 고르세요.", "Choose brokers for each partition."),
         AssignmentVariant => T("파티션마다 컨슈머를 고르세요.", "Choose a consumer for each partition."),
-        _ => throw new NotSupportedException($"No instruction for {variant.Kind}."),
     };
 
     /// <summary>The first paragraph of what an item asks, in the reader's language.</summary>

@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Platform.Uploads;
 [JsonDerivedType(typeof(QuestionsJob), "questions")]
 [JsonDerivedType(typeof(RosterJob), "roster")]
 [JsonDerivedType(typeof(ImageJob), "image")]
-internal abstract record ReaderJob(byte[] File)
+internal closed record ReaderJob(byte[] File)
 {
     public abstract Task<object> RunAsync();
 }

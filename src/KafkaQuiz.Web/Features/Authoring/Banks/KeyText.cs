@@ -39,7 +39,7 @@ internal static class KeyText
             ClozeVariant cloze => string.Join(", ", cloze.Blanks.Select((blank, index) => $"({index + 1}) {Blank(blank)}")),
             AssignmentVariant assignment => string.Join(
                 ", ", assignment.Items.Select(item => Code($"{item}: {string.Join(' ', assignment.RightResponse()["owner." + item])}"))),
-            _ => $"````\n{variant.RightResponse().Single("text")?.Trim()}\n````",
+            CommandVariant or ConfigVariant => $"````\n{variant.RightResponse().Single("text")?.Trim()}\n````",
         };
     }
 
@@ -47,7 +47,7 @@ internal static class KeyText
     {
         MenuBlank menu => Code(menu.Options.First(option => option.Correct).Text.Shown()),
         NumberBlank number => Number(number.Answer, number.Tolerance),
-        _ => Texts(((TextBlank)blank).Matches),
+        TextBlank text => Texts(text.Matches),
     };
 
     private static string Texts(TextMatch match) => string.Join(" / ", match.Answers.Select(Code));

@@ -85,8 +85,7 @@ internal sealed record QuestionJson(
             },
             AssignmentVariant assignment => json with { Rows = assignment.Items, Owners = assignment.Owners, Each = assignment.Each },
             EssayVariant essay => json with { Lines = essay.Lines },
-            _ when KindTraits.For(variant.Kind).Control == AnswerControl.Text => json,
-            _ => throw new NotSupportedException($"The API cannot show {variant.Kind}."),
+            ShortTextVariant or CommandVariant or ConfigVariant => json,
         };
     }
 
@@ -106,6 +105,6 @@ internal sealed record BlankJson(string Name, [Values("menu", "number", "text")]
     {
         MenuBlank menu => new(blank.Name, "menu", [.. menu.Options.Select(option => new OptionJson(option.Key, option.Text.Shown()))]),
         NumberBlank => new(blank.Name, "number", null),
-        _ => new(blank.Name, "text", null),
+        TextBlank => new(blank.Name, "text", null),
     };
 }

@@ -17,7 +17,7 @@ internal static class FigureHtml
         if (figure is StepsFigure steps)
             return Steps(steps);
         var html = new StringBuilder();
-        string kind = figure switch { LogFigure => "log", BoxesFigure => "boxes", FlowFigure => "flow", _ => "bars" };
+        string kind = figure switch { LogFigure => "log", BoxesFigure => "boxes", FlowFigure => "flow", BarsFigure => "bars" };
         html.Append(CultureInfo.InvariantCulture, $"<figure class=\"drawn {kind}\"><div role=\"img\" aria-label=\"{Text(figure.Alt)}\"{(figure is FlowFigure or LogFigure ? " tabindex=\"0\"" : "")}>");
         switch (figure)
         {

@@ -206,7 +206,8 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
     {
         var work = await PracticeSession.StartAsync(site, "manual-commit");
         var bench = site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!;
-        await using var pictures = PracticeStream.PicturesAsync(bench, work.Path, null, site.Services, Cancel).GetAsyncEnumerator(Cancel);
+        var stream = site.Services.GetRequiredService<PracticeStream>();
+        await using var pictures = stream.PicturesAsync(bench, work.Path, null, site.Services, Cancel).GetAsyncEnumerator(Cancel);
         Assert.True(await pictures.MoveNextAsync());
         Assert.DoesNotContain("/record?", pictures.Current.Data, StringComparison.Ordinal);
 

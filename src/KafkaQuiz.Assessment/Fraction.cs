@@ -78,7 +78,6 @@ public readonly struct Fraction : IEquatable<Fraction>, IComparable<Fraction>
     /// <exception cref="FormatException">The text is not a fraction.</exception>
     public static Fraction Parse(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         if (text is "0" or "1") return text == "0" ? Zero : One;
         var slash = text.IndexOf('/', StringComparison.Ordinal);
         var numerator = BigInteger.Parse(slash < 0 ? text : text[..slash], CultureInfo.InvariantCulture);

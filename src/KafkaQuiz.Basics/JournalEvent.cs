@@ -58,7 +58,6 @@ public sealed record JournalEvent(long Number, long Last, DateTimeOffset At, Jou
     /// <summary>This and a later event with the same key as one, or null where they do not follow each other.</summary>
     public JournalEvent? Merge(JournalEvent next)
     {
-        ArgumentNullException.ThrowIfNull(next);
         JournalSpan earlier = new(From, To, Lead), later = new(next.From, next.To, next.Lead);
         var merged = Kind switch
         {

@@ -30,18 +30,14 @@ public sealed class ConsoleCluster
     /// </summary>
     public static ConsoleCluster Known(string bootstrapServers, IReadOnlyDictionary<string, string>? aliases = null)
     {
-        ArgumentNullException.ThrowIfNull(bootstrapServers);
         var own = bootstrapServers.Split(',', StringSplitOptions.TrimEntries).ToHashSet(StringComparer.OrdinalIgnoreCase);
         return new(bootstrapServers, typed => own.Contains(typed) ? typed : aliases?.GetValueOrDefault(typed), aliases?.Keys);
     }
 
     /// <summary>The nodes of a machine, at the addresses of their listeners as they are now.</summary>
     /// <param name="bootstrapServers">What a learner types first, such as <c>localhost:9092</c>.</param>
-    public static ConsoleCluster On(IConsoleMachine machine, string bootstrapServers = "localhost:9092")
-    {
-        ArgumentNullException.ThrowIfNull(machine);
-        return new(bootstrapServers, typed => typed, machine: machine);
-    }
+    public static ConsoleCluster On(IConsoleMachine machine, string bootstrapServers = "localhost:9092") =>
+        new(bootstrapServers, typed => typed, machine: machine);
 
     /// <summary>Any address may be tried; the session's connect policy alone decides. For a learner's own cluster.</summary>
     public static ConsoleCluster AsTyped(string bootstrapServers) => new(bootstrapServers, typed => typed);

@@ -22,7 +22,6 @@ public sealed class ConsoleSession : IAsyncDisposable
     /// <param name="cluster">Which cluster the typed bootstrap servers lead to.</param>
     public ConsoleSession(ConsoleCluster cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         Cluster = cluster;
         Jobs = new ConsoleJobs(this);
     }

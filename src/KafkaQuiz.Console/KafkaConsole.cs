@@ -22,11 +22,6 @@ public static class KafkaConsole
     /// session's time limit ended it, 126 when it is refused, 127 when there is no such command, 130 after <paramref name="cancel"/>,
     /// 137 when it passed the session's budget.
     /// </returns>
-    public static Task<int> RunAsync(string commandLine, ConsoleSession session, ConsoleStreams streams, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(commandLine);
-        ArgumentNullException.ThrowIfNull(session);
-        ArgumentNullException.ThrowIfNull(streams);
-        return new ShellRunner(session, streams).RunAsync(commandLine, cancel);
-    }
+    public static Task<int> RunAsync(string commandLine, ConsoleSession session, ConsoleStreams streams, CancellationToken cancel = default) =>
+        new ShellRunner(session, streams).RunAsync(commandLine, cancel);
 }

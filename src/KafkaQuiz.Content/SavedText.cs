@@ -18,7 +18,6 @@ public static class SavedText
     /// <returns>The text, or null where it is in none of these encodings.</returns>
     public static string? Read(byte[] bytes, out bool fromCodePage)
     {
-        ArgumentNullException.ThrowIfNull(bytes);
         fromCodePage = false;
         var encoding = EncodingOf(bytes);
         try

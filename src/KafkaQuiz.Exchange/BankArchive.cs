@@ -41,7 +41,6 @@ public static partial class BankArchive
     /// <param name="content">All else.</param>
     public static byte[] Write(byte[] questions, BankNotes content)
     {
-        ArgumentNullException.ThrowIfNull(content);
         using var file = new MemoryStream();
         using (var archive = new ZipArchive(file, ZipArchiveMode.Create, leaveOpen: true))
         {

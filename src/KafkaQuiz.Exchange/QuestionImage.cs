@@ -22,11 +22,8 @@ public sealed record QuestionImage(string MediaType, byte[] Bytes)
     internal string FileName => Hash[..16] + "." + MediaType["image/".Length..].Split('+')[0];
 
     /// <summary>A PNG, JPEG, GIF or WebP image, recognised by its first bytes. Null for any other file, and for one that is too large.</summary>
-    public static QuestionImage? FromBytes(byte[] bytes)
-    {
-        ArgumentNullException.ThrowIfNull(bytes);
-        return FindMediaType(bytes) is { } mediaType && bytes.Length <= MaxBytes ? new(mediaType, bytes) : null;
-    }
+    public static QuestionImage? FromBytes(byte[] bytes) =>
+        FindMediaType(bytes) is { } mediaType && bytes.Length <= MaxBytes ? new(mediaType, bytes) : null;
 
     internal static string? FindMediaType(byte[] bytes) => bytes switch
     {

@@ -26,17 +26,13 @@ public sealed record PracticeSecurity
     /// <param name="bootstrapServers">Where it connects.</param>
     /// <param name="user">As whom.</param>
     /// <param name="mechanism">Default SCRAM-SHA-512.</param>
-    public static string ClientProperties(string bootstrapServers, PracticeUser user, string mechanism = "SCRAM-SHA-512")
-    {
-        ArgumentNullException.ThrowIfNull(user);
-        ArgumentNullException.ThrowIfNull(mechanism);
-        return $"""
+    public static string ClientProperties(string bootstrapServers, PracticeUser user, string mechanism = "SCRAM-SHA-512") =>
+        $"""
             bootstrap.servers={bootstrapServers}
             security.protocol=SASL_PLAINTEXT
             sasl.mechanism={mechanism}
             sasl.jaas.config={Security.Sasl.JaasConfig.OfClient(mechanism, user).Replace("\\", "\\\\", StringComparison.Ordinal)}
             """;
-    }
 
     /// <summary>Never shows passwords.</summary>
     public override string ToString() => string.Join(", ", Users);

@@ -26,7 +26,6 @@ public sealed class RecordPreviewReader
     public async Task<IReadOnlyDictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>>> ReadAsync(
         PracticeCluster cluster, IReadOnlyList<(string Topic, int Partition, long EndOffset)> partitions, int count)
     {
-        ArgumentNullException.ThrowIfNull(partitions);
         var logs = await ReadLogsAsync(
             cluster, [.. partitions.Select(log => new Log(log.Topic, log.Partition, null, log.EndOffset))], count);
         Dictionary<(string Topic, int Partition), IReadOnlyList<RecordPreview>> result = [];
@@ -42,7 +41,6 @@ public sealed class RecordPreviewReader
     public async Task<IReadOnlyDictionary<(string Topic, int Partition, int Broker), IReadOnlyList<RecordPreview>>> ReadReplicasAsync(
         PracticeCluster cluster, IReadOnlyList<(string Topic, int Partition, int Broker, long EndOffset)> replicas, int count)
     {
-        ArgumentNullException.ThrowIfNull(replicas);
         var logs = await ReadLogsAsync(
             cluster, [.. replicas.Select(log => new Log(log.Topic, log.Partition, log.Broker, log.EndOffset))], count);
         return logs.ToDictionary(log => (log.Key.Topic, log.Key.Partition, log.Key.Broker!.Value), log => log.Value);
@@ -53,7 +51,6 @@ public sealed class RecordPreviewReader
 
     private async Task<Dictionary<Log, IReadOnlyList<RecordPreview>>> ReadLogsAsync(PracticeCluster cluster, List<Log> logs, int count)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, MaxCount);
         var tails = await cluster.State.Loop.ReadAsync(() =>

@@ -35,7 +35,6 @@ public static class Frame
     /// <summary>A request with size and header. Dispose the writer after sending.</summary>
     public static MessageWriter Write(RequestHeader header, IRequest request)
     {
-        ArgumentNullException.ThrowIfNull(request);
         var writer = new MessageWriter();
         writer.BeginFrame();
         header.Write(writer);
@@ -47,7 +46,6 @@ public static class Frame
     /// <summary>A response with size and header, at the version of the request. Dispose the writer after sending.</summary>
     public static MessageWriter Write(IResponse response, short version, int correlationId)
     {
-        ArgumentNullException.ThrowIfNull(response);
         var writer = new MessageWriter();
         writer.BeginFrame();
         writer.WriteInt32(correlationId);
@@ -61,7 +59,6 @@ public static class Frame
     /// <summary>Reads a response's header; returns its correlation id.</summary>
     public static int ReadResponseHeader(ref MessageReader reader, Api api, short version)
     {
-        ArgumentNullException.ThrowIfNull(api);
         var correlationId = reader.ReadInt32();
         if (api.ResponseHeaderVersion(version) == 1)
             reader.SkipTags();

@@ -178,7 +178,6 @@ public sealed class MessageWriter : IDisposable
     /// <summary>Copies everything into <paramref name="output"/>.</summary>
     public void CopyTo(IBufferWriter<byte> output)
     {
-        ArgumentNullException.ThrowIfNull(output);
         var at = 0;
         foreach (var (splice, records) in _splices ?? [])
         {

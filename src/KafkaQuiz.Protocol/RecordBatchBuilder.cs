@@ -36,7 +36,6 @@ public sealed class RecordBatchBuilder
     /// <param name="lastOffset">The batch's last offset when the last record was compacted away; by default the last record's.</param>
     public byte[] Build(IReadOnlyList<Record> records, bool keepOffsets = false, long? lastOffset = null)
     {
-        ArgumentNullException.ThrowIfNull(records);
         var baseTimestamp = DeleteHorizon ?? (records.Count == 0 ? -1 : records[0].Timestamp);
         using var plain = new MessageWriter(1024);
         WriteRecords(plain, records, keepOffsets, baseTimestamp);

@@ -12,7 +12,6 @@ public sealed class Records
 
     public Records(IReadOnlyList<ReadOnlyMemory<byte>> parts)
     {
-        ArgumentNullException.ThrowIfNull(parts);
         Parts = parts;
         var length = 0;
         foreach (var part in parts)

@@ -26,7 +26,6 @@ public readonly record struct RequestHeader(ApiKey Key, short Version, int Corre
     /// <summary>Writes header v0, v1 or v2 as the API's version wants it.</summary>
     public void Write(MessageWriter writer)
     {
-        ArgumentNullException.ThrowIfNull(writer);
         writer.WriteInt16((short)Key);
         writer.WriteInt16(Version);
         writer.WriteInt32(CorrelationId);

@@ -35,11 +35,8 @@ public sealed class LabEnvironment : IAsyncDisposable
     };
 
     /// <summary>host:port of the brokers of a lab's cluster, as the terminal and the learner's commands name them: those of the lab, where the learner starts them.</summary>
-    public static IReadOnlyList<string> AddressesOf(Lab lab)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        return lab.Servers.Count > 0 ? lab.Servers : NodeProperties.Servers(LabEnvironmentOptions.For(lab.Definition.Cluster).Brokers);
-    }
+    public static IReadOnlyList<string> AddressesOf(Lab lab) =>
+        lab.Servers.Count > 0 ? lab.Servers : NodeProperties.Servers(LabEnvironmentOptions.For(lab.Definition.Cluster).Brokers);
 
     private static readonly TimeSpan UsualSlowness = TimeSpan.FromMilliseconds(500);
 
@@ -103,7 +100,6 @@ public sealed class LabEnvironment : IAsyncDisposable
     /// <summary>Makes one; its nodes, if any, serve when this returns.</summary>
     public static async Task<LabEnvironment> StartAsync(LabEnvironmentOptions options, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var nodes = options.Machine ? [] : NodeProperties.Of(options);
         var bench = new LabEnvironment(new PracticeMachine(MachineOptions(options)), session => Fresh(session, options), options);
         try
@@ -155,11 +151,8 @@ public sealed class LabEnvironment : IAsyncDisposable
     /// <param name="options">Time, caps, language and catch-up time; the rest is as it was.</param>
     /// <param name="cancel">Ends it.</param>
     /// <exception cref="IOException">There are no such files, they are damaged (<see cref="MachineFileException"/>) or of a newer version.</exception>
-    public static async Task<LabEnvironment> WakeAsync(string path, LabEnvironmentOptions options, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        return await WakeAsync(path, await TerminalFile.ReadAsync(TerminalFile.Of(path), options.Encryption, cancel), options, cancel);
-    }
+    public static async Task<LabEnvironment> WakeAsync(string path, LabEnvironmentOptions options, CancellationToken cancel = default) =>
+        await WakeAsync(path, await TerminalFile.ReadAsync(TerminalFile.Of(path), options.Encryption, cancel), options, cancel);
 
     /// <summary>
     /// Another bench with this one's terminals and files, on a machine that was saved earlier. This one goes on, so the other's servers
@@ -169,11 +162,8 @@ public sealed class LabEnvironment : IAsyncDisposable
     /// <param name="options">Time, caps, language and catch-up time.</param>
     /// <param name="cancel">Ends it.</param>
     /// <exception cref="IOException">There is no such file, or it is damaged.</exception>
-    public Task<LabEnvironment> WithMachineAsync(string path, LabEnvironmentOptions options, CancellationToken cancel = default)
-    {
-        ArgumentNullException.ThrowIfNull(options);
-        return WakeAsync(path, GetTerminalMemory(), options, cancel);
-    }
+    public Task<LabEnvironment> WithMachineAsync(string path, LabEnvironmentOptions options, CancellationToken cancel = default) =>
+        WakeAsync(path, GetTerminalMemory(), options, cancel);
 
     /// <summary>Wakes a saved machine with terminals from elsewhere.</summary>
     /// <exception cref="IOException">There is no such file, or it is damaged.</exception>
@@ -210,7 +200,6 @@ public sealed class LabEnvironment : IAsyncDisposable
     /// <param name="named">host:port as the learner's servers are to be called; empty for the brokers of the cluster.</param>
     public async Task<string?> ServersAsync(IReadOnlyList<string> named)
     {
-        ArgumentNullException.ThrowIfNull(named);
         var cluster = await ClusterAsync();
         if (named.Count == 0) return cluster?.BootstrapServers is { Length: > 0 } servers ? await InTouchFirstAsync(cluster, servers.Split(',')) : null;
         var real = new List<string>();
@@ -226,12 +215,9 @@ public sealed class LabEnvironment : IAsyncDisposable
     /// that does not find its controller never does.
     /// </summary>
     /// <param name="named">As of <see cref="ServersAsync"/>.</param>
-    public async Task<string?> ServingAsync(IReadOnlyList<string> named)
-    {
-        ArgumentNullException.ThrowIfNull(named);
-        return named.Count > 0 && await ClusterAsync() is { } cluster && (await cluster.LookAsync()).Nodes.All(node => node.Process == NodeProcess.Starting)
+    public async Task<string?> ServingAsync(IReadOnlyList<string> named) =>
+        named.Count > 0 && await ClusterAsync() is { } cluster && (await cluster.LookAsync()).Nodes.All(node => node.Process == NodeProcess.Starting)
             ? null : await ServersAsync(named);
-    }
 
     /// <summary>A broker that the network cuts off from the others goes on telling what it last knew: whoever asks about the cluster begins at another.</summary>
     private static async Task<string> InTouchFirstAsync(PracticeCluster cluster, IReadOnlyList<string> servers)
@@ -243,11 +229,8 @@ public sealed class LabEnvironment : IAsyncDisposable
     }
 
     /// <summary>The real address of a listener on the machine; null where nothing listens. A grader's <see cref="ClusterTarget.Where"/>.</summary>
-    public async Task<HostPort?> WhereAsync(HostPort advertised)
-    {
-        ArgumentNullException.ThrowIfNull(advertised);
-        return await Machine.ResolveAsync(advertised.Host, advertised.Port) is { } real && HostPort.TryParse(real, out var parsed) ? parsed : null;
-    }
+    public async Task<HostPort?> WhereAsync(HostPort advertised) =>
+        await Machine.ResolveAsync(advertised.Host, advertised.Port) is { } real && HostPort.TryParse(real, out var parsed) ? parsed : null;
 
     /// <summary>What the machine's clusters wrote down. A grader's <see cref="ClusterTarget.Journal"/>.</summary>
     public Task<(long Position, IReadOnlyList<JournalEvent> Events)> JournalAsync(Func<JournalEvent, bool> isWanted) =>

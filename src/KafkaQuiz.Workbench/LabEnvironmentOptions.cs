@@ -62,7 +62,6 @@ public sealed record LabEnvironmentOptions
     /// </summary>
     public static LabEnvironmentOptions For(Lab lab)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         var options = For(lab.Definition.Cluster);
         if (lab.Incident?.Service is not { } service)
             return options;
@@ -74,10 +73,8 @@ public sealed record LabEnvironmentOptions
     }
 
     /// <summary>The workbench that a lab needs.</summary>
-    public static LabEnvironmentOptions For(ClusterNeed need)
-    {
-        ArgumentNullException.ThrowIfNull(need);
-        return new()
+    public static LabEnvironmentOptions For(ClusterNeed need) =>
+        new()
         {
             Brokers = Math.Max(1, need.Brokers),
             LogDirs = need.LogDirs,
@@ -86,5 +83,4 @@ public sealed record LabEnvironmentOptions
             RequiresLogin = need.HasUsers,
             CatchUpTime = need.CatchUpTime,
         };
-    }
 }

@@ -21,9 +21,6 @@ public static class PracticeSetup
     public static async Task<SetupResult> RunAsync(
         Lab lab, LabEnvironment bench, ClusterTarget target, EgressPolicy policy, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(lab);
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(target);
         await LabUsers.CreateAsync(bench, lab.Users);
 
         // The learner gets the files, but not the variables, jobs or current folder. Without a machine no server can be started.

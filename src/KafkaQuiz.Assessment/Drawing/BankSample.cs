@@ -13,9 +13,6 @@ public static class BankSample
     /// <param name="fits">Whether a question may be taken.</param>
     public static List<Question> Take(OwnBank bank, ulong seed, int count, Func<Question, bool> fits)
     {
-        ArgumentNullException.ThrowIfNull(bank);
-        ArgumentNullException.ThrowIfNull(fits);
-
         // Keys are spread evenly, so a limit lets through its share of the bank. It is raised until enough questions fit.
         for (long expected = count + (count / 5) + 1; ; expected *= 4)
         {

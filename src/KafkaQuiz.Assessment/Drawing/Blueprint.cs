@@ -31,15 +31,11 @@ public sealed record Blueprint(int Count, IReadOnlyDictionary<string, decimal> S
     internal decimal PassMark { get; private init; } = 0.7m;
 
     /// <summary>The quiz of a chapter: as long as the course's rule says, every section with the same weight.</summary>
-    public static Blueprint OfChapter(CompletionRule rule, Chapter chapter)
-    {
-        ArgumentNullException.ThrowIfNull(rule);
-        ArgumentNullException.ThrowIfNull(chapter);
-        return new(rule.ChapterQuizLength, chapter.Sections.ToDictionary(section => section.Id, _ => 1m, StringComparer.Ordinal))
+    public static Blueprint OfChapter(CompletionRule rule, Chapter chapter) =>
+        new(rule.ChapterQuizLength, chapter.Sections.ToDictionary(section => section.Id, _ => 1m, StringComparer.Ordinal))
         {
             PassMark = rule.ChapterPass,
         };
-    }
 
     /// <summary>The quiz of a required or optional chapter.</summary>
     public static Blueprint ForChapter(CourseContent content, Chapter chapter) =>

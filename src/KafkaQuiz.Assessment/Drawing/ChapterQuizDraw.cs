@@ -29,7 +29,6 @@ public static class ChapterQuizDraw
         IEnumerable<(string QuestionId, ulong Seed, DateTimeOffset AskedAt)> history,
         ulong seed)
     {
-        ArgumentNullException.ThrowIfNull(blueprint);
         var shown = history.ToLookup(one => one.QuestionId, one => new Shown(one.Seed, one.AskedAt.UtcTicks), StringComparer.Ordinal);
         Question[] pool = [.. questions.Where(question => blueprint.Sections.ContainsKey(question.Section)).DistinctBy(one => one.Id)];
         var drawn = blueprint.Draw(pool, seed);

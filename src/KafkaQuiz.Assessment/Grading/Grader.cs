@@ -12,31 +12,22 @@ public static class Grader
     public const int Version = 9;
 
     /// <summary>Grades <paramref name="response"/> by the rule of its kind (docs/reference/questions.md).</summary>
-    public static GradedResponse Grade(QuestionVariant variant, Response response)
+    public static GradedResponse Grade(QuestionVariant variant, Response response) => variant switch
     {
-        ArgumentNullException.ThrowIfNull(variant);
-        ArgumentNullException.ThrowIfNull(response);
-        return variant switch
-        {
-            SingleChoiceVariant question => ChoiceGrading.Grade(question, response),
-            MultipleChoiceVariant question => ChoiceGrading.Grade(question, response),
-            TrueFalseVariant question => ChoiceGrading.Grade(question, response),
-            NumericVariant question => NumericGrading.Grade(question, response),
-            ShortTextVariant question => ShortTextGrading.Grade(question, response),
-            ClozeVariant question => ClozeGrading.Grade(question, response),
-            OrderingVariant question => OrderingGrading.Grade(question, response),
-            MatchingVariant question => MatchingGrading.Grade(question, response),
-            CommandVariant question => CommandGrading.Grade(question, response),
-            ConfigVariant question => ConfigGrading.Grade(question, response),
-            AssignmentVariant question => AssignmentGrading.Grade(question, response),
-            EssayVariant question => EssayGrading.Grade(question, response),
-        };
-    }
+        SingleChoiceVariant question => ChoiceGrading.Grade(question, response),
+        MultipleChoiceVariant question => ChoiceGrading.Grade(question, response),
+        TrueFalseVariant question => ChoiceGrading.Grade(question, response),
+        NumericVariant question => NumericGrading.Grade(question, response),
+        ShortTextVariant question => ShortTextGrading.Grade(question, response),
+        ClozeVariant question => ClozeGrading.Grade(question, response),
+        OrderingVariant question => OrderingGrading.Grade(question, response),
+        MatchingVariant question => MatchingGrading.Grade(question, response),
+        CommandVariant question => CommandGrading.Grade(question, response),
+        ConfigVariant question => ConfigGrading.Grade(question, response),
+        AssignmentVariant question => AssignmentGrading.Grade(question, response),
+        EssayVariant question => EssayGrading.Grade(question, response),
+    };
 
     /// <summary>A response that earns every point of <paramref name="variant"/>: for showing and for tests.</summary>
-    public static Response RightResponse(QuestionVariant variant)
-    {
-        ArgumentNullException.ThrowIfNull(variant);
-        return variant.RightResponse();
-    }
+    public static Response RightResponse(QuestionVariant variant) => variant.RightResponse();
 }

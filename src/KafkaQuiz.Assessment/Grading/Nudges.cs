@@ -32,8 +32,6 @@ public static class Nudges
     /// <summary>At least one for an answer that was graded and is not right; none for any other.</summary>
     public static IReadOnlyList<Nudge> Of(QuestionVariant variant, GradedResponse graded)
     {
-        ArgumentNullException.ThrowIfNull(variant);
-        ArgumentNullException.ThrowIfNull(graded);
         if (graded.Status != GradeStatus.Graded || graded.IsRight) return [];
         if (graded.Mistake is { } mistake && !Tells(mistake.Why, Answers(variant, graded))) return [new Nudge([], mistake.Why)];
 

@@ -36,11 +36,8 @@ public sealed record LevelMap(IReadOnlyList<ChapterVerdict> Chapters)
     public int? Begin => Chapters.FirstOrDefault(chapter => chapter.Level != ChapterLevel.Known)?.Chapter;
 
     /// <summary>Whether the answers show that the whole course is new to the learner.</summary>
-    public static bool IsNovice(IReadOnlyList<LevelAnswer> answers)
-    {
-        ArgumentNullException.ThrowIfNull(answers);
-        return answers.Count >= NoviceAnswers && !answers.Any(answer => answer.IsRight);
-    }
+    public static bool IsNovice(IReadOnlyList<LevelAnswer> answers) =>
+        answers.Count >= NoviceAnswers && !answers.Any(answer => answer.IsRight);
 
     /// <summary>Classifies the chapters by the answers.</summary>
     public static LevelMap From(IReadOnlyList<int> chapters, IReadOnlyList<LevelAnswer> answers)
@@ -66,7 +63,6 @@ public sealed record LevelMap(IReadOnlyList<ChapterVerdict> Chapters)
     /// <summary>How many chapters rose and fell since an earlier check. A chapter without a verdict in either did neither.</summary>
     public (int Rose, int Fell) CompareWith(LevelMap earlier)
     {
-        ArgumentNullException.ThrowIfNull(earlier);
         var pairs = Chapters.Select(chapter => (Then: earlier.GetLevel(chapter.Chapter), Now: chapter.Level))
             .Where(pair => pair.Then != ChapterLevel.TooFewAnswers && pair.Now != ChapterLevel.TooFewAnswers)
             .ToList();

@@ -20,10 +20,7 @@ public sealed record LevelQuestion(string Id, int Chapter, bool IsHard, int Gues
     internal string Section { get; } = Id.Split('/')[0];
 
     /// <summary>The questions of a course that a level check may ask.</summary>
-    public static IReadOnlyList<LevelQuestion> ListFor(CourseContent content)
-    {
-        ArgumentNullException.ThrowIfNull(content);
-        return
+    public static IReadOnlyList<LevelQuestion> ListFor(CourseContent content) =>
         [
             .. from chapter in content.Course.Chapters
                from section in chapter.Sections
@@ -36,7 +33,6 @@ public sealed record LevelQuestion(string Id, int Chapter, bool IsHard, int Gues
                        && chapter.CentralObjectives.Contains((section.Id, question.Info.Objective ?? "")),
                },
         ];
-    }
 
     /// <summary>True or false is guessed too easily. Commands, configurations and assignments take too long.</summary>
     private static bool IsSuitable(QuestionKind kind) => kind is QuestionKind.SingleChoice or QuestionKind.MultipleChoice

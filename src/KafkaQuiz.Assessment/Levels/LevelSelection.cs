@@ -20,7 +20,6 @@ public sealed class LevelSelection(
     /// <summary>The question whose answer is expected to say most; null when the check is over.</summary>
     public LevelQuestion? FindNext(IReadOnlyList<LevelAnswer> answers)
     {
-        ArgumentNullException.ThrowIfNull(answers);
         if (answers.Count >= MaxQuestions || LevelMap.IsNovice(answers)) return null;
 
         var asked = answers.Select(answer => answer.Question.Id).ToHashSet(StringComparer.Ordinal);

@@ -107,11 +107,7 @@ public sealed class LearnerPlan
     }
 
     /// <summary>Computes a learner's plan.</summary>
-    public static LearnerPlan Create(PlanFacts facts, DateTimeOffset now)
-    {
-        ArgumentNullException.ThrowIfNull(facts);
-        return new(facts, now);
-    }
+    public static LearnerPlan Create(PlanFacts facts, DateTimeOffset now) => new(facts, now);
 
     /// <summary>The state at an earlier time, by today's items, dates and results.</summary>
     public PaceState GetState(DateTimeOffset at) => at >= Now ? State : GetState(GetReasons(at), at);

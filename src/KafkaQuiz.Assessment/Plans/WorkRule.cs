@@ -100,7 +100,6 @@ public static class WorkRule
     /// <summary>The state at a given time. It knows no minimum, so it is never <see cref="WorkState.NotPassed"/>.</summary>
     public static WorkState GetState(WorkTerms terms, WorkRecord record, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(terms);
         if (record.IsExcused) return WorkState.Excused;
         if (record.IsEntered) return IsAbsence(terms, record) ? WorkState.Absent : WorkState.Done;
         if (terms.Kind == WorkKind.Lab && record.Result < WorkRecord.FullMarks) return GetUnfinishedLabState(terms, record, now);

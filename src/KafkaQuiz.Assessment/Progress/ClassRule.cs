@@ -40,7 +40,6 @@ public sealed record ClassRule
     /// <summary>What the course itself asks for, as far as a class can say it.</summary>
     public static ClassRule Of(CourseContent content)
     {
-        ArgumentNullException.ThrowIfNull(content);
         var asked = content.Course.Completion;
         return new()
         {

@@ -124,8 +124,6 @@ public sealed record ClassStanding(IReadOnlyList<Requirement> Requirements)
     /// <param name="now">When it is judged.</param>
     public static ClassStanding Of(ClassRule rule, ClassWork work, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(rule);
-        ArgumentNullException.ThrowIfNull(work);
         List<Requirement> asked =
         [
             .. rule.Chapters.Select(chapter => AssignedChapter(chapter, work.AssignedQuizzes) ?? Chapter(chapter, work.Quizzes)),

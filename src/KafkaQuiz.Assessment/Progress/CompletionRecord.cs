@@ -51,7 +51,6 @@ public sealed record CompletionRecord(DateTimeOffset At, RuleInForce Rule, IRead
     /// <returns>Null where the course is not complete.</returns>
     public static CompletionRecord? Of(CourseContent content, IEnumerable<QuizResult> quizzes, IEnumerable<CompletedLab> labs)
     {
-        ArgumentNullException.ThrowIfNull(content);
         var asked = content.Course.Completion;
         int[] chapters = [.. content.Course.Chapters.Where(chapter => !chapter.IsOptional).Select(chapter => chapter.Number)];
         if (chapters.Length == 0) return null;

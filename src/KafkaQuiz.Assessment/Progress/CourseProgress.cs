@@ -52,7 +52,6 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
         IReadOnlyCollection<string> passedLabs,
         IReadOnlyDictionary<string, DateTimeOffset> skipped)
     {
-        ArgumentNullException.ThrowIfNull(content);
         var rule = content.Course.Completion;
         var last = GradeEntry.LastByQuestion(grades);
         var byChapter = quizzes.ToLookup(quiz => quiz.Chapter);
@@ -78,7 +77,6 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
     /// <summary>The same, just after a lab was completed, for the first time or again.</summary>
     public CourseProgress AfterLab(CourseContent content, string lab, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(content);
         var after = this with
         {
             RequiredLabs = RequiredLabs.ToDictionary(one => one.Key, one => one.Value || one.Key == lab, StringComparer.Ordinal),
@@ -90,7 +88,6 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
     /// <summary>Marks the chapters that a level check found known. That shortens the way to their quizzes, and passes nothing.</summary>
     public CourseProgress WithLevels(LevelMap levels)
     {
-        ArgumentNullException.ThrowIfNull(levels);
         return this with { Chapters = [.. Chapters.Select(chapter => chapter with { IsKnown = IsKnown(chapter) })] };
 
         bool IsKnown(ChapterProgress chapter) => levels.GetLevel(chapter.Chapter.Number) == ChapterLevel.Known

@@ -33,7 +33,6 @@ public sealed record IdeaProgress(Section Section, string? Objective, int Answer
     /// <param name="grades">The learner's grades in force, in any order.</param>
     public static IReadOnlyList<IdeaProgress> List(CourseContent content, IEnumerable<GradeEntry> grades)
     {
-        ArgumentNullException.ThrowIfNull(content);
         var latest = GradeEntry.LastByQuestion(grades);
         var ideas = content.Full.Course.Sections.SelectMany(section => ListInSection(section, content, latest));
         return [.. ideas.OrderBy(idea => (!idea.IsWeak, idea.Rank))];

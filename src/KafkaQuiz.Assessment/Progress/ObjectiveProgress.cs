@@ -28,8 +28,6 @@ public sealed record ObjectiveProgress(Objective Objective, int Parts, int Tried
     public static IReadOnlyList<ObjectiveProgress> Of(
         CourseContent content, IEnumerable<GradeEntry> grades, IReadOnlyDictionary<(string Lab, string Task), Fraction> tasks)
     {
-        ArgumentNullException.ThrowIfNull(content);
-        ArgumentNullException.ThrowIfNull(tasks);
         var last = GradeEntry.LastByQuestion(grades);
         var enough = Fraction.Of(content.Course.Completion.SectionMastery);
         return [.. from objective in content.Full.Objectives

@@ -56,7 +56,6 @@ public sealed record PacePlan(DateTimeOffset Start, DateTimeOffset? CompleteBy)
 
     private LearnerPlan CreatePlan(PaceHistory history, DateTimeOffset at)
     {
-        ArgumentNullException.ThrowIfNull(history);
         int met = history.CountMet(at);
         var requirements = Enumerable.Range(0, history.Required)
             .Select(index => new Requirement(RequirementKind.Lab, "", null, null, index < met ? at : null));

@@ -16,7 +16,6 @@ public sealed record SectionGain(SectionProgress Before, SectionProgress After)
     /// <param name="own">The grades of this attempt.</param>
     public static IReadOnlyList<SectionGain> Of(CourseContent content, IEnumerable<GradeEntry> others, IReadOnlyCollection<GradeEntry> own)
     {
-        ArgumentNullException.ThrowIfNull(content);
         var before = GradeEntry.LastByQuestion(others);
         var after = new Dictionary<string, GradeEntry>(before, StringComparer.Ordinal);
         foreach (var grade in own) after[grade.QuestionId] = grade;

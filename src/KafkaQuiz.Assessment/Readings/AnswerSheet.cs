@@ -18,19 +18,14 @@ public static class AnswerSheet
         "Write the question's id, 8 characters of its hash and the answer, separated by tabs. Indent any other text or start it with #.");
 
     /// <summary>The line of a response; without an answer it ends behind the last tab.</summary>
-    public static string Write(QuestionVariant variant, Response response)
-    {
-        ArgumentNullException.ThrowIfNull(variant);
-        ArgumentNullException.ThrowIfNull(response);
-        return $"{variant.QuestionId}\t{variant.ContentHash[..HashLength]}\t{ShortAnswer.Write(variant, response)}";
-    }
+    public static string Write(QuestionVariant variant, Response response) =>
+        $"{variant.QuestionId}\t{variant.ContentHash[..HashLength]}\t{ShortAnswer.Write(variant, response)}";
 
     /// <summary>The answers of a sheet, and the lines that are none.</summary>
     /// <param name="file">How faults call it.</param>
     /// <param name="text">The whole sheet. Any space will do between the fields: editors and programs turn tabs into it.</param>
     public static (IReadOnlyList<SheetAnswer> Answers, IReadOnlyList<SheetFault> Faults) Read(string file, string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var answers = new List<SheetAnswer>();
         var faults = new List<SheetFault>();
         var lines = new Dictionary<(string QuestionId, string Hash), int>();

@@ -16,7 +16,6 @@ public static class QuestionSheet
     /// <summary>The text of a question, what to write, and the line that takes the answer at its end.</summary>
     public static string Of(Question question, Language language)
     {
-        ArgumentNullException.ThrowIfNull(question);
         var variant = question.Vary(Seed);
         string picture = variant.Head.FigureAlt is { } alt ? Picture(alt.In(language), language) : "";
         string form = new LocalizedText($"답: {ShortAnswer.Form(variant).Ko}", $"Answer: {ShortAnswer.Form(variant).En}").In(language);

@@ -26,8 +26,6 @@ public sealed record SheetMarks(IReadOnlyList<MarkedAnswer> Answers, IReadOnlyLi
     /// <param name="answers">From one sheet or several.</param>
     public static SheetMarks Of(IReadOnlyList<Question> questions, IEnumerable<SheetAnswer> answers)
     {
-        ArgumentNullException.ThrowIfNull(questions);
-        ArgumentNullException.ThrowIfNull(answers);
         var known = questions.ToDictionary(question => question.Id, StringComparer.Ordinal);
         var marked = new List<MarkedAnswer>();
         foreach (var answer in answers)

@@ -25,8 +25,6 @@ public static class CorrectedKey
     /// <returns>What was shown, with the answer and the reasons of today; or why there is none: today's question asks something else.</returns>
     public static (QuestionVariant? Variant, LocalizedText? Unlike) Of(QuestionVariant shown, QuestionVariant today)
     {
-        ArgumentNullException.ThrowIfNull(shown);
-        ArgumentNullException.ThrowIfNull(today);
         if (KindTraits.For(shown.Kind).IsMarkedByHand)
             return (null, new("서술형 문제는 과제의 채점 화면에서 채점합니다.", "An essay is marked on its assignment's marking page."));
         bool hasBetterGrader = shown is ShortTextVariant && today is CommandVariant or ConfigVariant;

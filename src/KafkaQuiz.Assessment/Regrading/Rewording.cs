@@ -17,8 +17,6 @@ public static partial class Rewording
     /// </summary>
     public static QuestionVariant Revert(QuestionVariant shown, QuestionVariant today)
     {
-        ArgumentNullException.ThrowIfNull(shown);
-        ArgumentNullException.ThrowIfNull(today);
         if (HasSameNumbers(shown.Ask, today.Ask)) today = today with { Head = today.Head with { Ask = shown.Ask } };
         return (shown, today) switch
         {

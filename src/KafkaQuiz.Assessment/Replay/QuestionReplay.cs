@@ -26,7 +26,6 @@ public static class QuestionReplay
     /// <summary>Faults of one question; each kind of fault is told once, with the first seed that shows it.</summary>
     public static IReadOnlyList<ReplayFault> Of(Question question, int seeds = DefaultSeeds)
     {
-        ArgumentNullException.ThrowIfNull(question);
         try
         {
             var faults = new List<ReplayFault>();

@@ -18,8 +18,6 @@ public sealed record ShownSkill(Skill Skill, SkillLevel Level, DateTimeOffset? A
     /// <param name="passMark">The mean share that the skill's questions must reach, 0 to 1.</param>
     public static ShownSkill Derive(Skill skill, SkillEvidence evidence, Fraction passMark)
     {
-        ArgumentNullException.ThrowIfNull(skill);
-        ArgumentNullException.ThrowIfNull(evidence);
         var current = DeriveSince(evidence.ValidFrom ?? DateTimeOffset.MinValue, skill, evidence, passMark);
         if (current.Level != SkillLevel.None || evidence.ValidFrom is null) return current;
 

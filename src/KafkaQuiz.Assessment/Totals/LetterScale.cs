@@ -57,18 +57,13 @@ public sealed record LetterScale(LetterMethod Method, IReadOnlyList<LetterBand> 
     public bool Passes(string letter) => Bands.Any(band => band.Letter == letter);
 
     /// <summary>How many learners may get a band's letter or a better one. Rounded down, because a quota is a maximum.</summary>
-    public static int GetQuota(LetterBand band, int learners)
-    {
-        ArgumentNullException.ThrowIfNull(band);
-        return (int)Math.Floor(learners * band.Limit / 100);
-    }
+    public static int GetQuota(LetterBand band, int learners) => (int)Math.Floor(learners * band.Limit / 100);
 
     /// <summary>Grades one cohort. Totals are compared as they are displayed (<see cref="GradeRounding"/>).</summary>
     /// <param name="totals">The final total of every graded learner, in millionths.</param>
     /// <returns>In the order of <paramref name="totals"/>.</returns>
     public IReadOnlyList<LetterAward> Award(IReadOnlyList<int> totals)
     {
-        ArgumentNullException.ThrowIfNull(totals);
         var percents = totals.Select(GradeRounding.ToPercent).ToList();
         var awards = new Dictionary<decimal, LetterAward>();
         int ahead = 0;

@@ -39,7 +39,6 @@ public sealed record TotalPolicy(IReadOnlyList<GradeCategory> Categories, int Dr
 
     private LearnerTotal Compute(IReadOnlyList<TotalItem> items, bool blanksAreZero)
     {
-        ArgumentNullException.ThrowIfNull(items);
         var dropped = new List<int>();
         var categoryMeans = new List<int?>(Categories.Count);
         var total = Categories.Count == 0 ? Mean(null, DropLowest) : MeanOfCategories();

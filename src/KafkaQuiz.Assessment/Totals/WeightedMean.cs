@@ -6,7 +6,6 @@ public static class WeightedMean
     /// <summary>The plain mean in millionths, rounded half up unless that changes how it is shown; null for no results.</summary>
     public static int? Average(IEnumerable<int> results)
     {
-        ArgumentNullException.ThrowIfNull(results);
         long sum = 0;
         long count = 0;
         foreach (int result in results)
@@ -29,7 +28,6 @@ public static class WeightedMean
     public static (Fraction? Mean, IReadOnlyList<int> Dropped) Compute(
         IReadOnlyList<(int Weight, int Result, bool AlwaysCounts)> results, int drop)
     {
-        ArgumentNullException.ThrowIfNull(results);
         List<int> dropped = drop == 0 ? [] : FindDropped(results, drop);
         var (sum, weights) = Sum(results, dropped);
         if (weights == 0) return (null, dropped);

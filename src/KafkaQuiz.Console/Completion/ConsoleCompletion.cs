@@ -18,8 +18,6 @@ public static class ConsoleCompletion
     /// <param name="caret">0 to the line's length.</param>
     public static async Task<Completions> CompleteAsync(ConsoleSession session, string line, int caret, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(session);
-        ArgumentNullException.ThrowIfNull(line);
         var end = Math.Clamp(caret, 0, Math.Min(line.Length, ShellParser.MaxLength));
         var partial = PartialLine.Read(line, end);
         var (start, current, found) = await FindAsync(session, partial, cancel);

@@ -61,7 +61,6 @@ public sealed class VirtualFiles
     /// <exception cref="InvalidOperationException">Too many files, or too long.</exception>
     public void Write(string path, string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         lock (_lock)
         {
             // First, so that a text that does not fit leaves the old one as it was.
@@ -183,7 +182,6 @@ public sealed class VirtualFiles
     /// <summary>A path from the root, without . and .., however it was typed.</summary>
     public string FullPath(string path)
     {
-        ArgumentNullException.ThrowIfNull(path);
         var typed = path.Trim();
         var from = typed is "~" || typed.StartsWith("~/", StringComparison.Ordinal) ? Home + typed[1..] : typed.StartsWith('/') ? typed : Current + "/" + typed;
         var parts = new List<string>();

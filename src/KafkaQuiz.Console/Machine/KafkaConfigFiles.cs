@@ -10,7 +10,6 @@ public static class KafkaConfigFiles
     /// <summary>Puts them into a session's <c>config</c> folder, where they are not there already.</summary>
     public static void AddTo(VirtualFiles files)
     {
-        ArgumentNullException.ThrowIfNull(files);
         foreach (var name in Names.Where(n => !files.IsFile($"{VirtualFiles.Home}/config/{n}")))
             files.Write($"{VirtualFiles.Home}/config/{name}", Read(name));
     }

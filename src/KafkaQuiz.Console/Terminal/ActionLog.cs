@@ -51,7 +51,6 @@ public sealed class ActionLog
     /// <summary>Continues a saved log. The commands that were running then have ended since.</summary>
     public ActionLog(IReadOnlyList<UserAction> earlier)
     {
-        ArgumentNullException.ThrowIfNull(earlier);
         foreach (var action in earlier) Add(action);
         foreach (var start in Running) Add(start with { Kind = UserActionKind.Ended, Text = "", Number = UserAction.Interrupted });
     }
@@ -77,7 +76,6 @@ public sealed class ActionLog
 
     public void Add(UserAction action)
     {
-        ArgumentNullException.ThrowIfNull(action);
         lock (_lock)
         {
             if (IsFull) return;

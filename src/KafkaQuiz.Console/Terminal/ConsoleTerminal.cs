@@ -35,7 +35,6 @@ public sealed class ConsoleTerminal : IAsyncDisposable
     /// <param name="session">The terminal's alone; it ends with the terminal.</param>
     public ConsoleTerminal(ConsoleSession session, ConsoleTranscript? transcript = null)
     {
-        ArgumentNullException.ThrowIfNull(session);
         (Session, Transcript) = (session, transcript ?? new ConsoleTranscript());
         session.Terminal = StreamsOf;
         session.Jobs.Ended += JobEnded;
@@ -48,7 +47,6 @@ public sealed class ConsoleTerminal : IAsyncDisposable
     public ConsoleTerminal(ConsoleSession session, TerminalMemory memory)
         : this(session)
     {
-        ArgumentNullException.ThrowIfNull(memory);
         foreach (var folder in memory.Folders)
             session.Files.MakeFolder(folder);
         foreach (var (path, text) in memory.Files)
@@ -148,7 +146,6 @@ public sealed class ConsoleTerminal : IAsyncDisposable
     /// </summary>
     public void Enter(string line)
     {
-        ArgumentNullException.ThrowIfNull(line);
         var lines = line.Replace("\r", "", StringComparison.Ordinal).Split('\n');
         // A paste that ends with a line's end is as many lines as it has ends.
         if (lines.Length > 1 && lines[^1].Length == 0)

@@ -9,7 +9,6 @@ public static class HintSteps
     /// <returns>Markdown each; one where the hint has no blank line.</returns>
     public static IReadOnlyList<string> Of(string hint)
     {
-        ArgumentNullException.ThrowIfNull(hint);
         var steps = new List<string>();
         foreach (string paragraph in hint.ReplaceLineEndings("\n").Split("\n\n", StringSplitOptions.RemoveEmptyEntries))
         {

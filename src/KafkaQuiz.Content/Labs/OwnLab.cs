@@ -56,8 +56,6 @@ public static partial class OwnLab
     /// <param name="course">Has the section that the lab names.</param>
     public static OwnLabReading Read(string yaml, string id, CourseContent course)
     {
-        ArgumentNullException.ThrowIfNull(yaml);
-        ArgumentNullException.ThrowIfNull(course);
         if (!IsOwn(id)) throw new ArgumentException("Not the id of an instructor's lab.", nameof(id));
 
         var faults = new FaultList("lab") { IsRelaxed = true };
@@ -90,7 +88,6 @@ public static partial class OwnLab
     /// </summary>
     public static bool CanDraw(LabDefinition lab, ulong seed)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (lab is AuthoredIncident) return true;
         try
         {
@@ -114,7 +111,6 @@ public static partial class OwnLab
     /// <returns>Null if <paramref name="yaml"/> cannot be parsed.</returns>
     public static IReadOnlyList<Fault>? FindOneSidedChanges(string earlierYaml, string yaml)
     {
-        ArgumentNullException.ThrowIfNull(yaml);
         if (yaml.Length > GetMaxLength(yaml) || Parse(yaml) is not { } after) return null;
         var faults = new FaultList("lab");
         if (Parse(earlierYaml) is { } before) TranslationChanges.Check(before, after, faults);
@@ -127,7 +123,6 @@ public static partial class OwnLab
     /// </summary>
     public static bool HasSameStart(LabDefinition started, LabDefinition corrected, ulong seed)
     {
-        ArgumentNullException.ThrowIfNull(started);
         if (started is AuthoredIncident || corrected is AuthoredIncident) return OwnIncident.HasSameOutage(started, corrected);
         if (!CanDraw(corrected, seed)) return false;
         var values = corrected.For(seed).Vars;
@@ -137,12 +132,8 @@ public static partial class OwnLab
     }
 
     /// <summary>Whether a program meets the same input, expected results and failures in both labs. Free parts may differ.</summary>
-    public static bool HasSameRuns(LabDefinition first, LabDefinition second)
-    {
-        ArgumentNullException.ThrowIfNull(first);
-        ArgumentNullException.ThrowIfNull(second);
-        return JsonNode.DeepEquals(DescribeRuns(first), DescribeRuns(second));
-    }
+    public static bool HasSameRuns(LabDefinition first, LabDefinition second) =>
+        JsonNode.DeepEquals(DescribeRuns(first), DescribeRuns(second));
 
     /// <summary>The YAML text of a copy of a programming lab of the course, with its starters and its Node.js solution.</summary>
     /// <param name="lab">The original.</param>
@@ -165,16 +156,11 @@ public static partial class OwnLab
     }
 
     /// <summary>Whether a lab has <c>marking: own-work</c>.</summary>
-    public static bool EarnsForOwnWork(LabDefinition lab)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        return lab.EarnsForOwnWork;
-    }
+    public static bool EarnsForOwnWork(LabDefinition lab) => lab.EarnsForOwnWork;
 
     /// <summary>A lab's YAML text with <c>marking: own-work</c>. A text that is not a lab is returned unchanged.</summary>
     public static string WithOwnWorkMarking(string yaml)
     {
-        ArgumentNullException.ThrowIfNull(yaml);
         string name = MarkingForms.Marking.Name;
         var entries = Parse(yaml)?.Entries ?? [];
         var existing = entries.FirstOrDefault(entry => entry.Key.Text == name);
@@ -203,7 +189,6 @@ public static partial class OwnLab
     /// <param name="files">Texts of <c>lab.yaml</c> files. If the original's is among them, the copy keeps its layout and comments.</param>
     public static string Copy(LabDefinition lab, IEnumerable<string> files)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         string? file = files.Where(text => text.Contains(lab.Id, StringComparison.Ordinal))
             .FirstOrDefault(text => Parse(text)?["id"]?.Text == lab.Id);
         string source = file ?? QuestionYaml.Write(JsonNode.Parse(lab.Canonical)!);

@@ -11,11 +11,7 @@ public static partial class PrintedServers
     /// <summary>A text of a lab whose commands reach these servers.</summary>
     /// <param name="text">Markdown.</param>
     /// <param name="servers">host:port each, comma-separated.</param>
-    public static string Fill(string text, string servers)
-    {
-        ArgumentNullException.ThrowIfNull(servers);
-        return Usual().Replace(text, servers.Replace("$", "$$", StringComparison.Ordinal));
-    }
+    public static string Fill(string text, string servers) => Usual().Replace(text, servers.Replace("$", "$$", StringComparison.Ordinal));
 
     /// <summary>
     /// Adds the address to every command that connects to a cluster and omits it, in inline code and in code blocks, so that it works as

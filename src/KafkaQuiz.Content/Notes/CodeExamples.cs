@@ -11,7 +11,6 @@ public static partial class CodeExamples
     /// <summary>The text cut at its examples, in order. A text without one is a single part.</summary>
     public static IReadOnlyList<ExamplePart> Split(string markdown)
     {
-        ArgumentNullException.ThrowIfNull(markdown);
         if (!markdown.Contains(" example=", StringComparison.Ordinal))
             return [new(markdown, null)];
 

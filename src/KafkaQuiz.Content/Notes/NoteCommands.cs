@@ -38,7 +38,6 @@ public static partial class NoteCommands
     /// <summary>The text cut at its runnable examples, in order.</summary>
     public static IReadOnlyList<NoteCommandPart> Split(string markdown)
     {
-        ArgumentNullException.ThrowIfNull(markdown);
         var parts = new List<NoteCommandPart>();
         int position = 0;
         foreach (Match block in RunBlock().Matches(markdown))

@@ -22,16 +22,11 @@ public sealed record OwnNoteText(IReadOnlyList<NotePart> Parts, NoteSetup Setup,
     public IReadOnlyList<NoteCommand> Commands => [.. Parts.Select(part => part.Command).OfType<NoteCommand>()];
 
     /// <summary>Reads a note. Bad input never throws, and a text that is too long has no parts.</summary>
-    public static OwnNoteText Parse(string markdown)
-    {
-        ArgumentNullException.ThrowIfNull(markdown);
-        return OwnNoteReader.Read(markdown);
-    }
+    public static OwnNoteText Parse(string markdown) => OwnNoteReader.Read(markdown);
 
     /// <summary>The <c># Title</c> with which a pasted page begins, as plain text, or else that of its front matter; null for none.</summary>
     public static string? FindTitle(string markdown)
     {
-        ArgumentNullException.ThrowIfNull(markdown);
         string text = markdown.ReplaceLineEndings("\n");
         string firstLine = WikiSyntax.WithoutFrontMatter(text).TrimStart().Split('\n', 2)[0];
         return firstLine.StartsWith("# ", StringComparison.Ordinal) ? ToPlainText(firstLine[2..]) : WikiSyntax.FindFrontMatterTitle(text);
@@ -40,7 +35,6 @@ public sealed record OwnNoteText(IReadOnlyList<NotePart> Parts, NoteSetup Setup,
     /// <summary>The note without a first heading that only repeats its title, which its page shows already.</summary>
     public OwnNoteText WithoutTitle(string title)
     {
-        ArgumentNullException.ThrowIfNull(title);
         var shown = Parts.SkipWhile(part => part.Kind == NotePartKind.Markdown && string.IsNullOrWhiteSpace(part.Text)).ToList();
         bool repeatsTitle = shown is [{ Kind: NotePartKind.Heading } first, ..]
             && ToPlainText(first.Text).Equals(ToPlainText(title), StringComparison.OrdinalIgnoreCase);

@@ -6,7 +6,6 @@ public static class NameHash
     /// <summary>FNV-1a over UTF-16 code units (Fowler, Noll, Vo).</summary>
     public static ulong Compute(string name)
     {
-        ArgumentNullException.ThrowIfNull(name);
         ulong hash = 14695981039346656037;
         foreach (char unit in name)
             hash = (hash ^ unit) * 1099511628211;

@@ -34,9 +34,6 @@ public static class BadgeReader
     /// <param name="now">The time.</param>
     public static BadgeState Check(string badge, JsonObject document, JsonObject statusList, DateTimeOffset now)
     {
-        ArgumentNullException.ThrowIfNull(badge);
-        ArgumentNullException.ThrowIfNull(document);
-        ArgumentNullException.ThrowIfNull(statusList);
         if (Read(badge.Trim(), document) is not { } credential || !IsOf(document, credential)) return BadgeState.NotGenuine;
         if (Instant.Read(credential["validFrom"].Text()) is not { } from) return BadgeState.NotGenuine;
         if (from > now) return BadgeState.NotYetValid;

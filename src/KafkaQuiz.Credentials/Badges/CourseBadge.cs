@@ -34,8 +34,6 @@ public static class CourseBadge
     /// <param name="status">Where revocation is told.</param>
     public static JsonObject Of(Certificate certificate, string did, string site, string address, StatusEntry status)
     {
-        ArgumentNullException.ThrowIfNull(certificate);
-        ArgumentNullException.ThrowIfNull(status);
         var pass = certificate.ChapterPass.ToString("0.##", CultureInfo.InvariantCulture);
         var criteria = certificate.Class is not null
             ? $"수업 '{certificate.ClassAndTerm}'에서 정한 수료 조건을 모두 채웠습니다.\n\nMet all requirements of the class '{certificate.ClassAndTerm}'."
@@ -94,7 +92,6 @@ public static class CourseBadge
     /// <param name="did">The issuer.</param>
     public static JsonObject Sign(Certificate certificate, JsonObject badge, IssuerKey key, string did)
     {
-        ArgumentNullException.ThrowIfNull(certificate);
         var signed = DataIntegrity.Sign(badge, key, did, certificate.BadgeIssuedAt);
         // To readers of plain JSON, whatever there may be several of is a list: so says the published schema.
         if (certificate.BadgeForm > 0) signed["proof"] = new JsonArray(signed["proof"]!.DeepClone());

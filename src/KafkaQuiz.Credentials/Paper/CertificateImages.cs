@@ -37,7 +37,6 @@ public sealed record CertificateImages(byte[]? Logo, byte[]? Seal)
     /// <summary>Null if the file can be printed.</summary>
     public static ImageProblem? Check(byte[] file)
     {
-        ArgumentNullException.ThrowIfNull(file);
         if (file.Length > MaxBytes) return ImageProblem.TooManyBytes;
         bool isPng = file.Length >= 24 && file.AsSpan().StartsWith(PngSignature);
         if (!isPng && file is not [0xFF, 0xD8, ..]) return ImageProblem.Unreadable;

@@ -18,8 +18,6 @@ public static class CertificatePdf
     /// <param name="images">The issuer's logo and seal.</param>
     public static byte[] Write(Certificate certificate, string? check, CertificateImages images)
     {
-        ArgumentNullException.ThrowIfNull(images);
-        ArgumentNullException.ThrowIfNull(certificate);
         using var document = new PdfDocument();
         document.Info.Title = $"수료증 · Certificate of Completion {certificate.Number}";
         document.Info.Author = certificate.Issuer;

@@ -25,7 +25,6 @@ public static class ReportPdf
     /// <summary>Returns the PDF file.</summary>
     public static byte[] Write(Report report)
     {
-        ArgumentNullException.ThrowIfNull(report);
         using var document = new PdfDocument();
         document.Info.Title = $"{report.Kind} · {report.Title}";
         var structure = UAManager.ForDocument(document);

@@ -14,8 +14,6 @@ public static class CredentialJwt
     /// <summary>Signs a credential without a proof of its own.</summary>
     public static string Sign(JsonObject credential, IssuerKey key, string did)
     {
-        ArgumentNullException.ThrowIfNull(credential);
-        ArgumentNullException.ThrowIfNull(key);
         var payload = (JsonObject)credential.DeepClone();
         foreach (var (claim, value) in Claims(credential)) payload[claim] = value?.DeepClone();
         return tokens.CreateToken(payload.ToJsonString(), key.ForJwt(WebDid.Name(did, key.Public.RsaName)));

@@ -14,11 +14,8 @@ public static class DataIntegrity
     /// <summary>Adds a proof to a credential.</summary>
     /// <returns>A copy with <c>proof</c>.</returns>
     /// <exception cref="FormatException">The credential holds something that no proof would cover.</exception>
-    public static JsonObject Sign(JsonObject credential, IssuerKey key, string did, DateTimeOffset created)
-    {
-        ArgumentNullException.ThrowIfNull(key);
-        return Sign(credential, key.SignProof, WebDid.Name(did, key.Public.Multikey), created);
-    }
+    public static JsonObject Sign(JsonObject credential, IssuerKey key, string did, DateTimeOffset created) =>
+        Sign(credential, key.SignProof, WebDid.Name(did, key.Public.Multikey), created);
 
     /// <summary>The same by whatever signs.</summary>
     internal static JsonObject Sign(JsonObject credential, Func<byte[], byte[]> sign, string method, DateTimeOffset created)

@@ -22,7 +22,6 @@ public static class StatusList
     /// <param name="at">When it was like this.</param>
     public static JsonObject Of(string did, string address, IEnumerable<int> revoked, DateTimeOffset at)
     {
-        ArgumentNullException.ThrowIfNull(revoked);
         var bits = new byte[Length / 8];
         // The first bit is the leftmost one.
         foreach (var index in revoked) bits[index / 8] |= (byte)(0x80 >> (index % 8));

@@ -26,7 +26,6 @@ public static class QuestionReads
     /// <summary>The answers in force to a question, by attempt. What was chosen is known with the marks; what was typed, or graded again, is read.</summary>
     public static async ValueTask<Dictionary<Guid, AnswerToQuestion>> InForceAsync(IReadTransaction database, string questionId, IReadOnlyCollection<CountedAttempt> attempts)
     {
-        ArgumentNullException.ThrowIfNull(attempts);
         var answers = new Dictionary<Guid, AnswerToQuestion>();
         var unread = new List<Guid>();
         foreach (var attempt in attempts)

@@ -64,8 +64,6 @@ public static class QuestionExporter
     /// <summary>Exports questions. The same questions and options give the same file.</summary>
     public static ExportResult Write(IReadOnlyList<Question> questions, ExportOptions options)
     {
-        ArgumentNullException.ThrowIfNull(questions);
-        ArgumentNullException.ThrowIfNull(options);
         if (options.Format == ExportFormat.Yaml)
             return WriteYaml(questions);
 
@@ -94,7 +92,6 @@ public static class QuestionExporter
     /// <summary>The variants that an export holds of a question: up to <paramref name="count"/> with different values.</summary>
     public static IReadOnlyList<QuestionVariant> DrawVariants(Question question, int count)
     {
-        ArgumentNullException.ThrowIfNull(question);
         var variants = Enumerable.Range(0, question.IsParameterised ? SeedsTried : 1).Select(seed => question.Vary((ulong)seed));
         var different = variants.DistinctBy(variant => string.Join('\n', variant.Head.Values.Values));
         return [.. different.Take(Math.Clamp(count, 1, ExportOptions.MaxVariants))];

@@ -28,8 +28,6 @@ public static class QuestionImporter
     public static ImportReport ReadWith(
         byte[] file, ImportOptions options, string bankKey = OwnQuestion.BankPrefix + "file", string secret = "")
     {
-        ArgumentNullException.ThrowIfNull(file);
-        ArgumentNullException.ThrowIfNull(options);
         SourceFile? found = null;
         try
         {

@@ -11,20 +11,16 @@ namespace KafkaQuiz.Labs.Checks;
 public static class ExpectedValues
 {
     /// <summary>A sentence for each thing that a check requires. It needs no cluster.</summary>
-    public static IReadOnlyList<LocalizedText> Describe(Lab lab, Check check)
+    public static IReadOnlyList<LocalizedText> Describe(Lab lab, Check check) => check switch
     {
-        ArgumentNullException.ThrowIfNull(lab);
-        return check switch
-        {
-            AllOf all => [.. all.Parts.SelectMany(part => Describe(lab, part))],
-            AnyOf any => [Words.Join(any.Parts.Select(part => Words.Join(Describe(lab, part))), " 또는: ", " Or: ")],
-            AnswerText text => [DescribeAnswer(lab, text.Answer, LocalizedText.Same((text.Text with { IsSecret = false }).ToString()))],
-            AnswerNumber number => [DescribeAnswer(lab, number.Answer, LocalizedText.Same(DescribeRange(number)))],
-            AnswerFact { Fact.Name: var name } fact =>
-                [DescribeAnswer(lab, fact.Answer, new($"= 학습자 클러스터의 `{name}`", $"= `{name}` in the learner's cluster"))],
-            _ => [TemplateReader.Author.Render(CheckKinds.For(check).DescribeRequirement(check))],
-        };
-    }
+        AllOf all => [.. all.Parts.SelectMany(part => Describe(lab, part))],
+        AnyOf any => [Words.Join(any.Parts.Select(part => Words.Join(Describe(lab, part))), " 또는: ", " Or: ")],
+        AnswerText text => [DescribeAnswer(lab, text.Answer, LocalizedText.Same((text.Text with { IsSecret = false }).ToString()))],
+        AnswerNumber number => [DescribeAnswer(lab, number.Answer, LocalizedText.Same(DescribeRange(number)))],
+        AnswerFact { Fact.Name: var name } fact =>
+            [DescribeAnswer(lab, fact.Answer, new($"= 학습자 클러스터의 `{name}`", $"= `{name}` in the learner's cluster"))],
+        _ => [TemplateReader.Author.Render(CheckKinds.For(check).DescribeRequirement(check))],
+    };
 
     /// <summary>What the evaluator expects before it has seen a cluster.</summary>
     internal static Phrase GetTemplate(Check check)

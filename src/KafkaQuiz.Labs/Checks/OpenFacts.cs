@@ -18,8 +18,6 @@ public static class OpenFacts
 
     private static HashSet<string> Find(Lab lab, LabMemory memory, bool isPractice)
     {
-        ArgumentNullException.ThrowIfNull(lab);
-        ArgumentNullException.ThrowIfNull(memory);
         var tasks = lab.Tasks.Where(task => memory.Tasks.GetValueOrDefault(task.Id)?.DoneAt is null).ToList();
         var open = tasks.SelectMany(task => task.Check.Everything()).ToList();
         var openAnswers = lab.AnswersOn(isPractice).Where(answer => open.Any(check => check.Answers.Contains(answer.Id)));

@@ -23,7 +23,6 @@ public sealed class ClusterCleaner(ClusterTarget target, EgressPolicy policy) : 
     /// <exception cref="NotGradableException">A broker cannot be reached.</exception>
     public async Task<IReadOnlyList<Leftover>> FindAsync(IReadOnlyList<PastAttempt> newestFirst, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(newestFirst);
         var needs = new EvidenceNeeds();
         var look = new Collection(_links, needs, baseline: null, LabMemory.Empty, TimeProvider.System, cancel);
         string clusterId = (await new MetadataReader().ReadAsync(look)).Value!.ClusterId;

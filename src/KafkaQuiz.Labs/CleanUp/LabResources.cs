@@ -15,7 +15,6 @@ public sealed record LabResources(IReadOnlyList<string> Topics, IReadOnlyList<st
 
     public static LabResources From(Lab lab)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         var fixedNames = FixedNames.GetValue(lab.Definition, FindFixedNames);
         return new LabResources(
             [.. ListTopics(lab).Except(fixedNames)], [.. ListGroups(lab).Except(fixedNames)], [.. EvidenceNeeds.Of(lab).DefaultConfigs]);

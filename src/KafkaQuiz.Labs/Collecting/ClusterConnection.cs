@@ -67,7 +67,6 @@ public sealed class ClusterConnection : IAsyncDisposable
     /// <param name="cancel">Ends it.</param>
     public async Task<ClusterEvidence> CollectAsync(EvidenceNeeds needs, ClusterEvidence? baseline, LabMemory? memory, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(needs);
         var snapshot = TakeSnapshotAsync(needs, baseline, memory, cancel);
         bool isTrustworthy = await RelayMonitor.WasResponsiveAsync(_links.Relay, snapshot, cancel);
         var evidence = await snapshot;

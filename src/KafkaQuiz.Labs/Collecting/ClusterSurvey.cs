@@ -27,7 +27,6 @@ public sealed class ClusterSurvey(ClusterTarget target, EgressPolicy policy, Tim
     /// <returns>Null if the cluster cannot be reached.</returns>
     public async Task<ClusterEvidence?> ReadAsync(EvidenceNeeds lab, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         limit.CancelAfter(_links.Timeouts.Collection);
         try

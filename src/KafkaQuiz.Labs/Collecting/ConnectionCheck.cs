@@ -45,7 +45,6 @@ public static class ConnectionCheck
     /// <returns>Null if the lab can begin.</returns>
     public static async Task<ConnectionFailure?> RunAsync(ClusterTarget target, EgressPolicy policy, Lab lab, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (await RunAsync(target, policy, lab.Definition.Cluster.Brokers, cancel) is { } failure) return failure;
 
         await using var links = BrokerLinks.ForReading(target, policy);
@@ -65,7 +64,6 @@ public static class ConnectionCheck
     public static async Task<ConnectionFailure?> RunAsync(
         ClusterTarget target, EgressPolicy policy, int brokersNeeded, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(target);
         await using var links = BrokerLinks.ForReading(target with { KnownBrokers = [] }, policy);
         MetadataResponse cluster;
         try

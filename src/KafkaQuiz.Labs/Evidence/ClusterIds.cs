@@ -20,8 +20,6 @@ public static partial class ClusterIds
     /// <summary>The ids of the lab's topics and of the sample of other topics. Kafka generates them at random.</summary>
     public static IEnumerable<string> TopicIdsIn(ClusterEvidence evidence)
     {
-        ArgumentNullException.ThrowIfNull(evidence);
-
         // Evidence that a learner uploaded may have null entries.
         var ofLab = evidence.Topics.Values.Select(reading => reading?.Value).OfType<TopicSeen>().Where(topic => topic.HasId);
         return ofLab.Select(topic => topic.Id).Concat(evidence.Cluster.Value?.TopicIds ?? []).Where(IsGenerated);

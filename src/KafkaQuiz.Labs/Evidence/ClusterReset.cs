@@ -10,12 +10,8 @@ namespace KafkaQuiz.Labs.Evidence;
 public static class ClusterReset
 {
     /// <summary>False in labs where the learner formats the nodes, on the server's own clusters, and for older evidence.</summary>
-    public static bool HasHappened(Lab lab, ClusterEvidence? baseline, ClusterEvidence now)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        ArgumentNullException.ThrowIfNull(now);
-        return !lab.Definition.Cluster.Machine && IsAnotherCluster(baseline?.Cluster.Value, now.Cluster.Value);
-    }
+    public static bool HasHappened(Lab lab, ClusterEvidence? baseline, ClusterEvidence now) =>
+        !lab.Definition.Cluster.Machine && IsAnotherCluster(baseline?.Cluster.Value, now.Cluster.Value);
 
     private static bool IsAnotherCluster(ClusterSeen? start, ClusterSeen? now)
     {

@@ -15,8 +15,6 @@ public sealed record JournalSeen(long Position, IReadOnlyList<JournalEvent> Even
     /// <param name="from">Positions that something counts from.</param>
     public static JournalSeen Of(long position, IEnumerable<JournalEvent> events, IReadOnlyCollection<long> from)
     {
-        ArgumentNullException.ThrowIfNull(events);
-        ArgumentNullException.ThrowIfNull(from);
         var kept = new List<JournalEvent>();
         var open = new Dictionary<JournalEvent, int>();
         foreach (var next in events)

@@ -29,7 +29,6 @@ public sealed class RunLedger
 
     public static RunLedger Replay(IEnumerable<RunEvent> events)
     {
-        ArgumentNullException.ThrowIfNull(events);
         var ledger = new RunLedger();
         foreach (var entry in events)
             ledger.Apply(entry);
@@ -44,7 +43,6 @@ public sealed class RunLedger
     /// <returns>The writes and commits that take effect with it: itself, all of a committed transaction, or none.</returns>
     public IReadOnlyList<RunEvent> Apply(RunEvent entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         switch (entry.Kind)
         {
             case RunEventKind.Sent:

@@ -9,17 +9,12 @@ public static class RunNarration
 {
     private const int MaxRanges = 4;
 
-    public static TimelineEntry ToTimelineEntry(RunEvent entry, bool isViolation = false)
-    {
-        ArgumentNullException.ThrowIfNull(entry);
-        return new TimelineEntry(entry.At, entry.Actor, entry.Kind, Describe(entry, InputNoun.Order), isViolation);
-    }
+    public static TimelineEntry ToTimelineEntry(RunEvent entry, bool isViolation = false) =>
+        new TimelineEntry(entry.At, entry.Actor, entry.Kind, Describe(entry, InputNoun.Order), isViolation);
 
     /// <summary>An event in the terms of its run: an exercise has inputs where the course's labs have orders.</summary>
     public static TimelineEntry Narrate(ProgramRun run, RunEvent entry, bool isViolation = false)
     {
-        ArgumentNullException.ThrowIfNull(run);
-        ArgumentNullException.ThrowIfNull(entry);
         if (run.Exercise is null) return ToTimelineEntry(entry, isViolation);
         LocalizedText text = entry switch
         {
@@ -35,7 +30,6 @@ public static class RunNarration
     /// <summary>The whole history. Where hidden results were wrong, it omits the writes that would tell which of them were right.</summary>
     public static IReadOnlyList<TimelineEntry> NarrateAll(ProgramRun run)
     {
-        ArgumentNullException.ThrowIfNull(run);
         var hidden = run.Exercise is { } outcome && outcome.Differences.Any(difference => difference.IsHidden) ? outcome.HiddenOrders : [];
         bool GivesAway(RunEvent entry) => hidden.Count > 0
             && entry.Kind is RunEventKind.Written or RunEventKind.DeadLettered or RunEventKind.UnknownResult
@@ -57,7 +51,6 @@ public static class RunNarration
     /// <summary>Where a run stands, and what the learner can do next.</summary>
     public static LocalizedText Status(ProgramRun run)
     {
-        ArgumentNullException.ThrowIfNull(run);
         if (run.Notice is { } notice) return notice;
         return run.State switch
         {

@@ -82,7 +82,6 @@ public sealed class RelayLink
     /// <exception cref="NotGradableException">The relay is gone, or could not connect.</exception>
     public async Task<Stream> ConnectAsync(HostPort address, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(address);
         uint number = Interlocked.Increment(ref _lastNumber);
         bool hasRoom = _budget.AddConnections(1);
         var connection = _connections[number] = new RelayStream(this, number, _budget);

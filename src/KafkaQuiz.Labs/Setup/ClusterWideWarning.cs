@@ -20,7 +20,6 @@ public static class ClusterWideWarning
     /// <returns>Null if the lab keeps to its own topics, or if the cluster has no others.</returns>
     public static LocalizedText? Find(Lab lab, ClusterSeen? cluster)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         int? count = cluster?.OtherTopicCount;
         bool isYetToBeBuilt = count is null && lab.Definition.Cluster.Machine;
         if (count == 0 || isYetToBeBuilt || FindEffect(lab) is not { } effect) return null;

@@ -9,14 +9,11 @@ namespace KafkaQuiz.Labs.Setup;
 public static class LabStart
 {
     /// <summary>Whether the checks count from nothing but topics and their records: names are the learner's own, so before the setup there were none of them.</summary>
-    public static bool IsKnown(Lab lab)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        return !lab.Tasks.SelectMany(task => task.Check.Everything()).Any(check => check is ClusterId or ReplicaMoved
+    public static bool IsKnown(Lab lab) =>
+        !lab.Tasks.SelectMany(task => task.Check.Everything()).Any(check => check is ClusterId or ReplicaMoved
             or QuorumLeader { SameAsStart: not null } or PartitionLeader { SameAsStart: not null } or GroupCoordinator { SameAsStart: not null }
             or QuorumEpoch { Since.Task: null } or LeaderEpoch { Since.Task: null } or LogSize { Since.Task: null }
             or AnswerFact { Fact: { Name: "growth-rate", Since.Task: null } });
-    }
 
     /// <summary>
     /// The start as a look leaves it, from which the look is judged: the first one that sees the cluster is the start. What could not be seen then, for want of a right or because a leader was moving, is
@@ -24,7 +21,6 @@ public static class LabStart
     /// </summary>
     public static ClusterEvidence? After(ClusterEvidence? start, ClusterEvidence look)
     {
-        ArgumentNullException.ThrowIfNull(look);
         if (look.Cluster.Fault is not null) return start;
         if (start is null) return look;
         var filled = start with
@@ -47,8 +43,6 @@ public static class LabStart
     /// <summary>The start, by what is there now; null where the setup was not run, or what it wrote is gone.</summary>
     public static ClusterEvidence? Of(Lab lab, ClusterEvidence now)
     {
-        ArgumentNullException.ThrowIfNull(lab);
-        ArgumentNullException.ThrowIfNull(now);
         var prepared = lab.Setup.OfType<CreateTopic>().Select(step => step.Topic).Where(now.Topics.ContainsKey).ToList();
         var deletes = lab.Tasks.Any(task => task.Check.Everything().Any(check => check is TopicDeleted));
         if (prepared.Count > 0 && !deletes && prepared.All(name => now.Topics[name] is { Fault: null, Value: null })) return null;

@@ -34,8 +34,6 @@ public sealed class PracticeSimulation
     /// <exception cref="InvalidOperationException">The machine already has applications.</exception>
     public static Task<PracticeSimulation> StartAsync(PracticeMachine machine, SimulationPlan plan)
     {
-        ArgumentNullException.ThrowIfNull(machine);
-        ArgumentNullException.ThrowIfNull(plan);
         var inner = machine.Machine;
         return inner.Loop.RunAsync(() =>
         {
@@ -49,11 +47,8 @@ public sealed class PracticeSimulation
     }
 
     /// <summary>The applications of a machine; null if it has none.</summary>
-    public static PracticeSimulation? Find(PracticeMachine machine)
-    {
-        ArgumentNullException.ThrowIfNull(machine);
-        return machine.Machine.Simulation is { } simulation ? new PracticeSimulation(machine.Machine, simulation) : null;
-    }
+    public static PracticeSimulation? Find(PracticeMachine machine) =>
+        machine.Machine.Simulation is { } simulation ? new PracticeSimulation(machine.Machine, simulation) : null;
 
     /// <summary>Takes the current state as the one against which recovery and damage are measured.</summary>
     public Task OpenTicketAsync() => ChangeAsync(_simulation.Health.OpenTicket);
@@ -69,7 +64,6 @@ public sealed class PracticeSimulation
     /// <exception cref="ArgumentException">There is no such application, or a limit is exceeded.</exception>
     public Task DeployAsync(string application, string settings, int instances)
     {
-        ArgumentNullException.ThrowIfNull(settings);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(settings.Length, MaxSettingsLength);
         CheckInstances(instances);
         return ChangeAsync(() => _simulation.Deploy(application, settings, instances));

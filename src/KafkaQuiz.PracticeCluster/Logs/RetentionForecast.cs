@@ -6,17 +6,14 @@ namespace KafkaQuiz.Practice.Logs;
 public static class RetentionForecast
 {
     /// <summary>The topics, by name, that hold records whose <c>retention.ms</c> ends within the span. Kafka's own are left out.</summary>
-    public static Task<IReadOnlyList<string>> ListExpiringTopicsAsync(PracticeMachine machine, TimeSpan span)
-    {
-        ArgumentNullException.ThrowIfNull(machine);
-        return machine.Machine.Loop.ReadAsync<IReadOnlyList<string>>(() =>
+    public static Task<IReadOnlyList<string>> ListExpiringTopicsAsync(PracticeMachine machine, TimeSpan span) =>
+        machine.Machine.Loop.ReadAsync<IReadOnlyList<string>>(() =>
         {
             long end = (machine.Time.GetUtcNow() + span).ToUnixTimeMilliseconds();
             var topics = machine.Machine.Clusters.SelectMany(cluster => cluster.Topics.All);
             var expiring = topics.Where(topic => !topic.IsInternal && HasExpiredRecords(topic, end));
             return [.. expiring.Select(topic => topic.Name).Distinct().Order(StringComparer.Ordinal)];
         });
-    }
 
     /// <summary>The replicas of stopped brokers count too: they are cleaned as soon as their broker is back.</summary>
     private static bool HasExpiredRecords(Topic topic, long at) =>

@@ -33,7 +33,6 @@ public sealed class GatewayStream : SslStream
     /// <returns>False if the broker stays silent or closes. The route then refuses the connection.</returns>
     public static async Task<bool> WaitForBrokerAsync(Stream client, Stream broker, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(broker);
         if (client is not GatewayStream { _versionsRequest: { } request } gateway)
             return true;
 

@@ -34,7 +34,6 @@ public sealed class KafkaGateway : IAsyncDisposable
     /// <exception cref="PortRangeException">A port is taken or not permitted.</exception>
     public static KafkaGateway Start(KafkaGatewayOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var gateway = new KafkaGateway(options);
         gateway._ports.Start(gateway.ServeAsync);
         return gateway;

@@ -22,7 +22,6 @@ public static class WholeFile
     /// <exception cref="IOException">It cannot be written, or another writes it now.</exception>
     public static async Task WriteAsync(string path, Func<Stream, Task> write)
     {
-        ArgumentNullException.ThrowIfNull(write);
         var temporary = path + ".tmp";
         var options = new FileStreamOptions { Mode = FileMode.Create, Access = FileAccess.Write, Share = FileShare.None, BufferSize = BufferSize };
         if (!OperatingSystem.IsWindows())

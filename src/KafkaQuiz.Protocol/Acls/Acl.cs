@@ -21,12 +21,9 @@ public sealed record Acl(
     public const string Cluster = "kafka-cluster";
 
     /// <summary>Whether it is an ACL of this resource: by its name, by how its name begins, or by the wildcard.</summary>
-    public bool Covers(AclResourceType type, string name)
-    {
-        ArgumentNullException.ThrowIfNull(name);
-        return Type == type
+    public bool Covers(AclResourceType type, string name) =>
+        Type == type
             && (Pattern == AclPatternType.Prefixed ? name.StartsWith(Name, StringComparison.Ordinal) : Name == name || Name == Wildcard);
-    }
 
     /// <summary>Whether it speaks of this client and operation; its resource is known to fit (StandardAuthorizerData.findResult).</summary>
     public bool AppliesTo(string principal, string host, AclOperation operation) =>

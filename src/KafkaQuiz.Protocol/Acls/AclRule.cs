@@ -11,7 +11,6 @@ public static class AclRule
     /// <param name="isOpenWithoutAcls"><c>allow.everyone.if.no.acl.found</c>.</param>
     public static bool Allows(IEnumerable<Acl> ofResource, string principal, string host, AclOperation operation, bool isOpenWithoutAcls)
     {
-        ArgumentNullException.ThrowIfNull(ofResource);
         var (hasAcls, isAllowed) = (false, false);
         foreach (var acl in ofResource)
         {

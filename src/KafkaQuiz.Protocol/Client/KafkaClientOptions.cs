@@ -35,7 +35,6 @@ public sealed record KafkaClientOptions
     /// <summary>A plain TCP connection without Nagle's delay.</summary>
     public static async ValueTask<Stream> ConnectDirectly(IPEndPoint address, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(address);
         var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try
         {

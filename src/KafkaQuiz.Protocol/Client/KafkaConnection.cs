@@ -42,7 +42,6 @@ public sealed class KafkaConnection : IAsyncDisposable
     /// <exception cref="KafkaClientException">Any of it failed.</exception>
     public static async Task<KafkaConnection> OpenAsync(IPEndPoint address, KafkaClientOptions options, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var stream = await ConnectAsync(address, options, cancel);
         var connection = new KafkaConnection(stream, options);
         try
@@ -74,7 +73,6 @@ public sealed class KafkaConnection : IAsyncDisposable
     public async Task<TResponse> SendAsync<TResponse>(IRequest<TResponse> request, short? version = null, CancellationToken cancel = default)
         where TResponse : class, IResponse
     {
-        ArgumentNullException.ThrowIfNull(request);
         var chosen = version ?? CommonRange(request.ApiKey)?.Max
             ?? throw new KafkaClientException(KafkaClientFault.Unsupported, $"The broker serves no common version of {request.ApiKey}.");
         var id = Interlocked.Increment(ref _correlation);

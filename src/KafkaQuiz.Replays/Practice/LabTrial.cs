@@ -30,7 +30,6 @@ public sealed class LabTrial : IAsyncDisposable
     /// <summary>Starts a workbench for the lab and runs the lab's setup.</summary>
     public static async Task<LabTrial> StartAsync(Lab lab, Language language, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         var consoleLanguage = language == Language.Ko ? ConsoleLanguage.Korean : ConsoleLanguage.English;
         var options = LabEnvironmentOptions.For(lab) with { Language = consoleLanguage };
         var trial = new LabTrial(await LabEnvironment.StartAsync(options, cancel), lab, language == Language.Ko);
@@ -65,7 +64,6 @@ public sealed class LabTrial : IAsyncDisposable
     /// <summary>Runs a line and returns what it printed.</summary>
     public async Task<string> EnterAsync(string line, CancellationToken cancel = default)
     {
-        ArgumentNullException.ThrowIfNull(line);
         var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         if (words is ["run"] && _lab.Program is not null)
         {

@@ -31,11 +31,8 @@ public sealed class PracticeReplayHost : IReplayHost
 
     public string? WhyNot(Lab lab) => null;
 
-    public async Task<IReplayCluster> OpenAsync(Lab lab, CancellationToken cancel)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        return new PracticeReplayCluster(await LabEnvironment.StartAsync(LabEnvironmentOptions.For(lab.Definition.Cluster), cancel), lab);
-    }
+    public async Task<IReplayCluster> OpenAsync(Lab lab, CancellationToken cancel) =>
+        new PracticeReplayCluster(await LabEnvironment.StartAsync(LabEnvironmentOptions.For(lab.Definition.Cluster), cancel), lab);
 }
 
 /// <summary>One attempt at a workbench.</summary>

@@ -24,7 +24,6 @@ public static class SolutionCheck
     /// <returns>Why the solution does not pass; empty if it does.</returns>
     public static async Task<IReadOnlyList<LocalizedText>> RunAsync(LabDefinition lab, EvidenceTimeouts timeouts, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (!OwnLab.IsOwn(lab.Id)) throw new ArgumentException("Only an instructor's lab is known to keep the limits.", nameof(lab));
 
         ReplayResult result;

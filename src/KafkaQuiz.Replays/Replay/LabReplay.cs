@@ -40,8 +40,6 @@ public sealed class LabReplay(IReplayHost host)
     /// <summary>Replays those attempts of a lab that <paramref name="isChosen"/> names.</summary>
     public async Task<ReplayResult> RunAsync(LabDefinition definition, ulong firstSeed, Func<string, bool> isChosen, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(definition);
-        ArgumentNullException.ThrowIfNull(isChosen);
         if (definition.Kind == LabKind.Incident)
         {
             return IsPractice
@@ -120,7 +118,6 @@ public sealed class LabReplay(IReplayHost host)
     public async Task<IReadOnlyList<WrongResult>> RunOtherStartersAsync(
         LabDefinition definition, IEnumerable<LabDefinition> course, ulong seed, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(definition);
         var lab = definition.For(seed);
         if (!IsPractice || lab.Program is not { Exercise: null }) return [];
 

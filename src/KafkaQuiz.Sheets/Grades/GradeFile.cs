@@ -29,7 +29,6 @@ public sealed class GradeFile
     /// <param name="roster">Read with <see cref="RosterOptions.WithOthers"/>.</param>
     public GradeFile(Roster roster)
     {
-        ArgumentNullException.ThrowIfNull(roster);
         this.roster = roster;
         columns = [.. roster.OtherColumns.Select((column, index) => GradeColumn.FromTitle(index, column, roster.IsOwnGradebook))];
         maximumColumn = roster.IsOwnGradebook ? null : OnlyOne(Titled(maximumTitles));
@@ -44,7 +43,6 @@ public sealed class GradeFile
     /// <summary>The column that a user named, by its title or else by its letter; null if none or several fit.</summary>
     public GradeColumn? Find(string titleOrLetter)
     {
-        ArgumentNullException.ThrowIfNull(titleOrLetter);
         string key = GradeColumn.Key(titleOrLetter);
         var titled = columns.FindAll(column => GradeColumn.Key(column.Column.Title) == key && !IsOwnDetail(column));
         if (titled.Count == 0) titled = columns.FindAll(column => GradeColumn.Key(column.Name) == key && !column.IsText);
@@ -86,18 +84,13 @@ public sealed class GradeFile
     /// <summary>The maximum that the file states for a row: in the title, in a row of maxima, or in a column of its own. Null for none.</summary>
     public decimal? MaximumOf(GradeColumn column, RosterRow row)
     {
-        ArgumentNullException.ThrowIfNull(column);
-        ArgumentNullException.ThrowIfNull(row);
         if (column.Maximum is not null || maximumColumn is null || row.Person is null) return column.Maximum;
         return GradeColumn.ParseMaximum(row.Others[maximumColumn.Index]);
     }
 
     /// <summary>The maximum that the file states for the first person who has one; null for none.</summary>
-    public decimal? MaximumOf(GradeColumn column)
-    {
-        ArgumentNullException.ThrowIfNull(column);
-        return column.Maximum ?? People.Select(row => MaximumOf(column, row)).FirstOrDefault(maximum => maximum is not null);
-    }
+    public decimal? MaximumOf(GradeColumn column) =>
+        column.Maximum ?? People.Select(row => MaximumOf(column, row)).FirstOrDefault(maximum => maximum is not null);
 
     private List<GradeColumn> Named(IReadOnlyCollection<string> titles)
     {

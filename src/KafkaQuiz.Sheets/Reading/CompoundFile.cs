@@ -27,7 +27,6 @@ public sealed class CompoundFile
     /// <summary>Reads the tables and the directory of a file.</summary>
     public CompoundFile(byte[] file)
     {
-        ArgumentNullException.ThrowIfNull(file);
         this.file = file;
         if (file.Length < HeaderBytes || file[30] is not (9 or 12)) throw Damaged();
         sectorBytes = 1 << file[30];

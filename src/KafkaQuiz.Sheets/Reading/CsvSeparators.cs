@@ -15,7 +15,6 @@ public static class CsvSeparators
     /// </summary>
     public static IEnumerable<char> Rank(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         var options = new CsvReaderOptions { HasHeader = false, AllowLineBreaksInQuotes = true, OnMalformedRecord = _ => { } };
         using var reader = CsvReader.FromText(text[..Math.Min(text.Length, SampleLength)], options);
         return usual.Prepend(reader.Separator).Distinct();

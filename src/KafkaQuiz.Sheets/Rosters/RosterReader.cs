@@ -16,7 +16,6 @@ public static class RosterReader
     /// <returns>A <see cref="Roster"/> in which every row is explained, or a <see cref="RefusedRoster"/>. A bad file never throws.</returns>
     public static async Task<RosterReading> ReadAsync(Stream file, RosterOptions? options = null, CancellationToken cancellationToken = default)
     {
-        ArgumentNullException.ThrowIfNull(file);
         options ??= new();
         try
         {

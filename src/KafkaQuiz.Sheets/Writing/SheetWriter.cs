@@ -18,8 +18,6 @@ public static class SheetWriter
     /// <param name="cancellationToken">Ends the writing.</param>
     public static async Task WriteCsvAsync(Stream file, SheetTable table, TimeZoneInfo zone, CancellationToken cancellationToken = default)
     {
-        ArgumentNullException.ThrowIfNull(table);
-        ArgumentNullException.ThrowIfNull(zone);
         await using var csv = CsvWriter.Create(file, new CsvWriterOptions { WriteByteOrderMark = true }, leaveOpen: true);
         foreach (string title in table.Titles) Write(csv, title, table.IsForUpload);
         await csv.EndRecordAsync(cancellationToken);
@@ -45,8 +43,6 @@ public static class SheetWriter
     /// <param name="cancellationToken">Ends the writing.</param>
     public static Task WriteWorkbookAsync(Stream file, IReadOnlyList<SheetTable> tables, TimeZoneInfo zone, CancellationToken cancellationToken = default)
     {
-        ArgumentNullException.ThrowIfNull(tables);
-        ArgumentNullException.ThrowIfNull(zone);
         ArgumentOutOfRangeException.ThrowIfZero(tables.Count);
         return WorkbookWriter.WriteAsync(file, tables, zone, WorkbookWriter.LastRowOfExcel, cancellationToken);
     }

@@ -14,7 +14,6 @@ public sealed class MarkTable
     /// <param name="maxima">Points of each item, above 0.</param>
     public MarkTable(IReadOnlyCollection<double> maxima)
     {
-        ArgumentNullException.ThrowIfNull(maxima);
         _maxima = [.. maxima];
         _attempts = [.. maxima.Select(_ => new List<int>())];
         _marks = [.. maxima.Select(_ => new List<double>())];

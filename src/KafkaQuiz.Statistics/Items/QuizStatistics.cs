@@ -44,15 +44,10 @@ public sealed record QuizStatistics
     public static QuizStatistics OfWhole(MarkTable table) => Of(table, withItems: false);
 
     /// <summary>Computes the figures of one item as <see cref="Of(MarkTable)"/> does, without those of the others.</summary>
-    public static ItemStatistics OfItem(MarkTable table, int item)
-    {
-        ArgumentNullException.ThrowIfNull(table);
-        return ItemOf(table, item, EffectiveWeights(BesideTotal(table)));
-    }
+    public static ItemStatistics OfItem(MarkTable table, int item) => ItemOf(table, item, EffectiveWeights(BesideTotal(table)));
 
     private static QuizStatistics Of(MarkTable table, bool withItems)
     {
-        ArgumentNullException.ThrowIfNull(table);
         var totals = table.Totals;
         int s = totals.Length;
         var spread = Spread.Of(totals, totals);

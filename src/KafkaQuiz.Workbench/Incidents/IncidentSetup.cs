@@ -16,8 +16,6 @@ public static class IncidentSetup
     /// <exception cref="InvalidOperationException">A command of the incident failed, or the bench is not fresh.</exception>
     public static async Task RunAsync(LabEnvironment bench, Lab lab, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(lab);
         var (service, cause) = lab.Incident ?? throw new ArgumentException("The lab is not an incident.", nameof(lab));
         var servers = string.Join(',', LabEnvironment.AddressesOf(lab));
         foreach (var command in service.Setup)

@@ -19,8 +19,6 @@ public static class PendingRecovery
     /// </summary>
     public static async Task FinishAsync(LabEnvironment bench, Lab lab)
     {
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(lab);
         if (bench.Incident?.Simulation is not { } simulation || lab.Incident?.Service.Hold is not { } hold) return;
 
         var status = await simulation.GetStatusAsync();

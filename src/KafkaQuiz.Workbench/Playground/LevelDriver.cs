@@ -39,7 +39,6 @@ public static class LevelDriver
     public static async Task<PlaygroundOutcome> PlayAsync(
         LabEnvironment bench, EgressPolicy policy, SceneAction action, SceneStep? step, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(bench);
         var outcome = await CompleteAsync(bench, action, cancel);
         if (outcome.Problem is not null || step?.Check is not { } check || await HoldsAsync(bench, policy, check, cancel)) return outcome;
 
@@ -60,7 +59,6 @@ public static class LevelDriver
     /// <summary>Waits until the groups have rebalanced and read everything, and the replicas are in sync. It gives up silently.</summary>
     public static async Task SettleAsync(LabEnvironment bench, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(bench);
         await WaitUntilAsync(bench, IsSettled, cancel);
     }
 
@@ -70,7 +68,6 @@ public static class LevelDriver
     /// <returns>With the first line of its complaint in <c>Error</c>, which is empty unless a command failed.</returns>
     public static (string Line, string Output, string Error) ReadLastCommand(LabEnvironment bench, bool withErrors)
     {
-        ArgumentNullException.ThrowIfNull(bench);
         var chunks = bench.Terminal.Transcript.From(0).ToList();
         int typed = chunks.FindLastIndex(chunk => chunk is { Job: 0, Kind: ConsoleChunkKind.Typed, Text: not "^C\n" });
         if (typed < 0) return ("", "", "");

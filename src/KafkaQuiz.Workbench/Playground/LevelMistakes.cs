@@ -12,7 +12,6 @@ public static class LevelMistakes
     /// <returns>Null if it should run.</returns>
     public static LocalizedText? FindBeforeRunning(IReadOnlyList<CommandPart> parts, string line)
     {
-        ArgumentNullException.ThrowIfNull(line);
         if (!parts.Any(part => part.Text == Background) || line.Contains(Background, StringComparison.Ordinal)) return null;
         return new(
             "맨 끝에 “&” 조각이 빠졌습니다. 이것이 없으면 명령이 끝나지 않아 다음으로 넘어갈 수 없으므로 실행하지 않았습니다.",
@@ -22,7 +21,6 @@ public static class LevelMistakes
     /// <summary>For a line that ran and missed the goal.</summary>
     public static LocalizedText Describe(IReadOnlyList<CommandPart> parts, string line)
     {
-        ArgumentNullException.ThrowIfNull(line);
         var mistake = NameFirstDifference(parts, $" {string.Join(' ', line.Split(' ', StringSplitOptions.RemoveEmptyEntries))} ");
         return new(
             $"{mistake.Ko} 고쳐서 다시 실행하세요. Kafka를 이 명령 전의 상태로 되돌린 뒤 실행합니다.",

@@ -16,7 +16,6 @@ public static class LevelSketch
     /// <summary>Without rows if the learner has deleted the topic.</summary>
     public static async Task<Sketch> DrawAsync(LabEnvironment bench, SketchDetail detail)
     {
-        ArgumentNullException.ThrowIfNull(bench);
         if (await bench.ClusterAsync() is not { } cluster) return new([], []);
         var snapshot = await cluster.LookAsync();
         var partitions = PlaygroundDriver.ListPartitions(snapshot).Take(MaxRows).ToList();

@@ -11,11 +11,8 @@ public static class NoteDriver
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>The workbench that a note asks for.</summary>
-    public static LabEnvironmentOptions GetOptions(NoteSetup setup)
-    {
-        ArgumentNullException.ThrowIfNull(setup);
-        return PlaygroundDriver.Options with { Brokers = Math.Max(1, setup.Brokers), Machine = setup.Brokers == 0 };
-    }
+    public static LabEnvironmentOptions GetOptions(NoteSetup setup) =>
+        PlaygroundDriver.Options with { Brokers = Math.Max(1, setup.Brokers), Machine = setup.Brokers == 0 };
 
     /// <summary>The brokers' addresses in the terminal, comma-separated.</summary>
     public static string GetServers(NoteSetup setup) => string.Join(',', NodeProperties.Servers(GetOptions(setup).Brokers));
@@ -24,8 +21,6 @@ public static class NoteDriver
     /// <exception cref="InvalidOperationException">A command failed. The message has its output.</exception>
     public static async Task PrepareAsync(LabEnvironment bench, NoteSetup setup, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(setup);
         foreach (string command in setup.Commands)
         {
             await PlaygroundDriver.CompleteAsync(bench, new SceneAction.Run(command), cancel);
@@ -36,9 +31,6 @@ public static class NoteDriver
     /// <summary>Enters an example with its input, and returns while it runs.</summary>
     public static async Task<PlaygroundOutcome> RunAsync(LabEnvironment bench, NoteCommand example)
     {
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(example);
-
         // Lines that are pasted with a command appear one by one behind its prompt, as the note shows them.
         var outcome = await PlaygroundDriver.ActAsync(bench, new SceneAction.Run(string.Join('\n', [example.Line, .. example.Input])));
         if (outcome.Problem is null && example.Input.Count > 0) bench.Terminal.EndInput();
@@ -51,7 +43,6 @@ public static class NoteDriver
     /// </summary>
     public static async Task SettleAsync(LabEnvironment bench, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(bench);
         await bench.Terminal.WhenIdle.WaitAsync(cancel);
         while (await bench.ClusterAsync() is { } cluster && !IsSettled(await cluster.LookAsync()))
         {

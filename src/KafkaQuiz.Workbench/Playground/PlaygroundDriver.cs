@@ -32,9 +32,6 @@ public static class PlaygroundDriver
     /// <exception cref="InvalidOperationException">A command failed. The message has its output.</exception>
     public static async Task PrepareAsync(LabEnvironment bench, SceneSetup setup, CancellationToken cancel)
     {
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(setup);
-
         // Tutorials on SCRAM format their broker with this user, as Kafka's documentation does.
         await LabUsers.SetPasswordAsync(bench, "admin", "admin-secret");
 
@@ -67,8 +64,6 @@ public static class PlaygroundDriver
     /// <summary>Enters the action's command, and returns while it runs.</summary>
     public static async Task<PlaygroundOutcome> ActAsync(LabEnvironment bench, SceneAction action)
     {
-        ArgumentNullException.ThrowIfNull(bench);
-        ArgumentNullException.ThrowIfNull(action);
         if (action is SceneAction.Advance advance) await bench.Machine.AdvanceAsync(advance.Span);
         var outcome = await ChooseCommandAsync(bench, action);
         if (outcome.Command is not { } command) return outcome;

@@ -60,7 +60,6 @@ public sealed class ProgramRuns
     /// <returns>Why it cannot, and what to do; null if the run is ready.</returns>
     public async Task<LocalizedText?> PrepareAsync(Lab lab)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         var script = lab.Program ?? throw new ArgumentException("Not a programming lab.", nameof(lab));
         var cluster = await _bench.ClusterAsync() ?? throw new InvalidOperationException("The workbench has no cluster.");
         return await cluster.State.Loop.RunAsync(async () =>

@@ -15,7 +15,6 @@ public static partial class ScramPasswords
     /// <summary>The words of a short text that are the present password of a user. The newest credentials are tried first.</summary>
     public static async Task<IReadOnlyList<string>> FindInAsync(LabEnvironment bench, string text)
     {
-        ArgumentNullException.ThrowIfNull(bench);
         if (await bench.ClusterAsync() is not { } cluster) return [];
         var (_, changes) = await bench.Machine.JournalAsync(entry => entry.Kind == JournalKind.PasswordSet);
         var newestFirst = changes.Reverse().Select(entry => (User: entry.Id!, Mechanism: ScramMechanisms.Of(entry.What!))).Distinct();

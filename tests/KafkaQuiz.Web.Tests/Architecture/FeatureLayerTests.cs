@@ -57,7 +57,7 @@ public sealed partial class FeatureLayerTests
     [Fact]
     public void A_type_that_only_an_async_method_body_uses_is_seen()
     {
-        var used = typeof(CoursePages).GetNestedTypes(System.Reflection.BindingFlags.NonPublic).SelectMany(TypeUsage.UsedBy);
+        var used = typeof(ReadProgressPage).GetNestedTypes(System.Reflection.BindingFlags.NonPublic).SelectMany(TypeUsage.UsedBy);
 
         Assert.Contains(typeof(OwnCourseCompletion), used);
     }

@@ -14,7 +14,6 @@ public static class ContentQuality
     /// <param name="section">Only faults of this section; null for all.</param>
     public static IReadOnlyList<ReplayFault> Of(CourseContent content, string? section = null)
     {
-        ArgumentNullException.ThrowIfNull(content);
         content = content.Full;
         var banks = content.Course.Sections.Select(part => content.Bank(part.Id)).Where(bank => bank.Count > 0).ToList();
         return

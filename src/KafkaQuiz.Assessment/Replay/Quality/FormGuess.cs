@@ -34,7 +34,6 @@ public sealed record FormGuess(Language Language, int Questions, double Right, d
     /// <summary>The score in each language; none where there are no questions of other chapters to learn from.</summary>
     public static IReadOnlyList<FormGuess> Of(CourseContent content)
     {
-        ArgumentNullException.ThrowIfNull(content);
         content = content.Full;
         (int Chapter, SingleChoiceVariant Variant)[] questions =
         [

@@ -17,11 +17,8 @@ public sealed record ProgramRuleCheck(ProgramRule Rule) : Check
     /// <summary>As it is now, which in a regrade is not as it was during the run.</summary>
     internal Exercises.Exercise? Exercise { get; init; }
 
-    public static IReadOnlyList<ProgramRule> ListRules(Lab lab)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        return [.. lab.Tasks.SelectMany(task => task.Checks).OfType<ProgramRuleCheck>().Select(check => check.Rule).Distinct()];
-    }
+    public static IReadOnlyList<ProgramRule> ListRules(Lab lab) =>
+        [.. lab.Tasks.SelectMany(task => task.Checks).OfType<ProgramRuleCheck>().Select(check => check.Rule).Distinct()];
 
     internal static EnumShape RuleShape { get; } = new(
         "complete", "in-order", "no-duplicates", "safe-commits", "no-rewind", "stays-in-group", "dead-letters", "atomic",

@@ -98,7 +98,6 @@ public sealed record ClientTrait(string Name, string Value)
     /// <summary>Whether what the broker saw meets this requirement.</summary>
     public bool IsMetBy(ClientTrait seen)
     {
-        ArgumentNullException.ThrowIfNull(seen);
         if (CountMembers() > 0) return seen.CountMembers() >= CountMembers();
 
         // The consumer protocol always rebalances incrementally.

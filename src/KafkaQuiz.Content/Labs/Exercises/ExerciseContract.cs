@@ -12,7 +12,6 @@ public static class ExerciseContract
     /// <summary>Markdown.</summary>
     public static LocalizedText Write(ProgramScript script)
     {
-        ArgumentNullException.ThrowIfNull(script);
         var exercise = script.Exercise ?? throw new ArgumentException("Not an exercise.", nameof(script));
         List<LocalizedText> lines = [new("**프로그램의 조건**\n", "**The contract**\n")];
         var terms = ListClientTerms(exercise).Concat(ListTerms(script, exercise));
@@ -52,11 +51,8 @@ public static class ExerciseContract
     };
 
     /// <summary>The words that results must contain, although their input does not.</summary>
-    public static IEnumerable<string> ListAddedWords(Exercise exercise)
-    {
-        ArgumentNullException.ThrowIfNull(exercise);
-        return ListCases(exercise).SelectMany(entry => ListAddedWords(entry, exercise)).Distinct();
-    }
+    public static IEnumerable<string> ListAddedWords(Exercise exercise) =>
+        ListCases(exercise).SelectMany(entry => ListAddedWords(entry, exercise)).Distinct();
 
     internal static List<ExerciseCase> ChooseExamplesByRecord(Exercise exercise) =>
         ChooseExamples(exercise with { Inputs = HiddenResults.ListRunInputs(exercise) }, MaxExamples);

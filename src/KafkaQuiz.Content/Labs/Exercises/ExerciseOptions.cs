@@ -20,7 +20,6 @@ public static class ExerciseOptions
     /// <summary>Why a round cannot be played; null if it can.</summary>
     public static LocalizedText? FindObstacle(ProgramScript script, ProgramRound round)
     {
-        ArgumentNullException.ThrowIfNull(script);
         if (script.Exercise is not { } exercise) return null;
         return round switch
         {
@@ -43,7 +42,6 @@ public static class ExerciseOptions
     /// <summary>Why a rule cannot be graded; null if it can.</summary>
     public static LocalizedText? FindObstacle(ProgramScript script, ProgramRule rule)
     {
-        ArgumentNullException.ThrowIfNull(script);
         if (script.Exercise is not { } exercise)
             return rule is ProgramRule.SameResults or ProgramRule.Clients ? needsExercise : null;
 
@@ -68,8 +66,6 @@ public static class ExerciseOptions
     /// <summary>Why something cannot be required of the clients; null if it can.</summary>
     public static LocalizedText? FindObstacle(ProgramScript script, ClientTrait trait)
     {
-        ArgumentNullException.ThrowIfNull(script);
-        ArgumentNullException.ThrowIfNull(trait);
         if (script.Exercise is not { } exercise) return needsExercise;
         return trait.Name switch
         {

@@ -9,7 +9,6 @@ public static class HiddenResults
     /// <summary>The inputs of which a run gets one. With <see cref="ResultComparison.Each"/>, it also gets the hidden cases.</summary>
     public static IReadOnlyList<ExerciseInput> ListRunInputs(Exercise exercise)
     {
-        ArgumentNullException.ThrowIfNull(exercise);
         if (exercise.Inputs.Count < 2) return exercise.Inputs;
         if (exercise.Comparison == ResultComparison.Each) return [.. exercise.Inputs.SkipLast(1)];
         return ListInputsUnlikeExample(exercise) is { Count: > 0 } unlike ? unlike : exercise.Inputs;
@@ -18,7 +17,6 @@ public static class HiddenResults
     /// <summary>Where results are compared record by record: the records that only the last input has.</summary>
     public static IReadOnlyList<ExerciseCase> ListCases(Exercise exercise)
     {
-        ArgumentNullException.ThrowIfNull(exercise);
         if (exercise.Comparison != ResultComparison.Each || !exercise.AllResults.Any()) return [];
         var last = exercise.Inputs[^1].Cases;
         var hidden = Except(last, ListRunInputs(exercise).SelectMany(input => input.Cases));
@@ -32,7 +30,6 @@ public static class HiddenResults
     /// <summary>Whether the samples vary so little that learners may see every result that a pass needs.</summary>
     public static bool AreLacking(Exercise exercise)
     {
-        ArgumentNullException.ThrowIfNull(exercise);
         if (!exercise.HasInput || !exercise.AllResults.Any()) return false;
         return exercise.Comparison == ResultComparison.Each
             ? ListCases(exercise).All(entry => entry.Results.Count == 0)

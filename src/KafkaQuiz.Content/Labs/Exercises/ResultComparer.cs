@@ -28,7 +28,6 @@ public sealed partial class ResultComparer(IReadOnlyList<string> free)
     /// <summary>A part that is free because the model's data is random, also a key, must be there and have the model's type.</summary>
     public static ResultComparer For(Exercise exercise)
     {
-        ArgumentNullException.ThrowIfNull(exercise);
         var comparer = ForComparedParts(exercise);
         var waived = new ResultComparer([Partition, .. exercise.Free.Except(exercise.Varying)]);
         var random = exercise.Varying.Intersect(exercise.Free).Where(name => !waived.IsFree(name)).ToHashSet();
@@ -46,7 +45,6 @@ public sealed partial class ResultComparer(IReadOnlyList<string> free)
     /// <summary>The field of the value that the model's random keys always repeat, such as a customer id; null if there is none.</summary>
     public static string? FindKeyField(Exercise exercise)
     {
-        ArgumentNullException.ThrowIfNull(exercise);
         if (!exercise.Varying.Contains(Key)) return null;
         var keyed = exercise.AllResults.Where(result => result.Key is not null).Select(PartsOf).ToList();
         return keyed.FirstOrDefault()?.Keys.FirstOrDefault(part => IsWithin(part, Value) && keyed.All(parts => IsKeyedBy(part, parts)));

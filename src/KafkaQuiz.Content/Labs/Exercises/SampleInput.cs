@@ -19,7 +19,6 @@ public static partial class SampleInput
     /// <returns>Null if inputs can be generated from the samples.</returns>
     public static LocalizedText? FindError(string samples)
     {
-        ArgumentNullException.ThrowIfNull(samples);
         if (samples.AsSpan().TrimEnd().Length > MaxLength || Lines(samples).Length > MaxLines)
         {
             return new(
@@ -43,7 +42,6 @@ public static partial class SampleInput
     /// <param name="input">Which input, from 0.</param>
     public static IReadOnlyList<ExerciseRecord> Generate(string samples, int input)
     {
-        ArgumentNullException.ThrowIfNull(samples);
         var lines = Lines(samples).Select(ParseLine).ToArray();
         if (lines.Length == 0) return [];
 

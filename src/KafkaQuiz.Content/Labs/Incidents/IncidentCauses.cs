@@ -34,21 +34,17 @@ public static class IncidentCauses
     public static LocalizedText GetName(string id) => All.Single(cause => cause.Value == id).Text.Select(text => text.Split("**")[1]);
 
     /// <summary>The risky changes that are remedies for an incident's cause.</summary>
-    public static IReadOnlyList<IncidentRisk> GetJustifiedRisks(Incident incident)
+    public static IReadOnlyList<IncidentRisk> GetJustifiedRisks(Incident incident) => incident.Cause.Id switch
     {
-        ArgumentNullException.ThrowIfNull(incident);
-        return incident.Cause.Id switch
-        {
-            "hot-key" or "key-missing" => [IncidentRisk.PartitioningChanged],
-            "partitions-added" when incident.Service.IsOrdered => [IncidentRisk.PartitioningChanged],
-            "oversized-records" when IsProducerLimit(incident) => [IncidentRisk.RequestSizeRaised, IncidentRisk.SizeLimitRaised],
-            "oversized-records" => [IncidentRisk.MessageSizeRaised, IncidentRisk.SizeLimitRaised],
-            "idle-consumers" => [IncidentRisk.PartitionsAdded],
-            "rebalance-loop" => [IncidentRisk.PollIntervalRaised, IncidentRisk.TimeoutRaised],
-            "poison-record" => [IncidentRisk.ErrorsSkipped],
-            _ => [],
-        };
-    }
+        "hot-key" or "key-missing" => [IncidentRisk.PartitioningChanged],
+        "partitions-added" when incident.Service.IsOrdered => [IncidentRisk.PartitioningChanged],
+        "oversized-records" when IsProducerLimit(incident) => [IncidentRisk.RequestSizeRaised, IncidentRisk.SizeLimitRaised],
+        "oversized-records" => [IncidentRisk.MessageSizeRaised, IncidentRisk.SizeLimitRaised],
+        "idle-consumers" => [IncidentRisk.PartitionsAdded],
+        "rebalance-loop" => [IncidentRisk.PollIntervalRaised, IncidentRisk.TimeoutRaised],
+        "poison-record" => [IncidentRisk.ErrorsSkipped],
+        _ => [],
+    };
 
     private static bool IsProducerLimit(Incident incident) => incident.Service.Applications.Any(
         application => incident.Cause.Evidence.Values.Contains(application.Settings.GetValueOrDefault("max.request.size")));

@@ -15,7 +15,6 @@ public sealed record IncidentGuide(IReadOnlyList<string> Causes, IReadOnlyList<L
     /// <summary>The lab as an exam has it: no steps, all causes, and one diagnosis. A lab without a guide is returned as it is.</summary>
     public static Lab RemoveFrom(Lab lab)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (lab.Incident is not { Guide: not null } guided) return lab;
         var incident = guided with { Guide = null };
         return lab with { Incident = incident, Tasks = IncidentTasks.Create(incident), Answers = IncidentTasks.Answers };

@@ -30,18 +30,14 @@ public static class StarterProject
 
     /// <summary>Whether the lab has a starter in this language. An unknown language has none.</summary>
     /// <param name="root">The folder that holds <c>labs</c>.</param>
-    public static bool Exists(string root, LabDefinition lab, string language)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        return lab.Kind == LabKind.Program && Languages.ContainsKey(language) && Directory.Exists(OwnFolder(root, lab, language));
-    }
+    public static bool Exists(string root, LabDefinition lab, string language) =>
+        lab.Kind == LabKind.Program && Languages.ContainsKey(language) && Directory.Exists(OwnFolder(root, lab, language));
 
     /// <summary>The project's files by name; null if there is no such starter.</summary>
     /// <param name="root">The folder that holds <c>labs</c>.</param>
     /// <param name="servers">The <c>bootstrap.servers</c> of its <c>client.properties</c>.</param>
     public static IReadOnlyDictionary<string, byte[]>? Read(string root, Lab lab, string language, string servers)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (lab.Program is not { } script || !Exists(root, lab.Definition, language)) return null;
 
         var files = ReadFolders(root, [language], OwnFolder(root, lab.Definition, language));
@@ -63,7 +59,6 @@ public static class StarterProject
     /// <param name="servers">The <c>bootstrap.servers</c> of its <c>client.properties</c>.</param>
     public static IReadOnlyDictionary<string, byte[]>? ReadDownload(string root, Lab lab, string servers)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (lab.Download is not { } download) return null;
 
         string ownFolder = Path.Combine(root, LabLint.Folder(lab.Definition), "starter", download.Starter);
@@ -83,7 +78,6 @@ public static class StarterProject
     /// <param name="root">The folder that holds <c>labs</c>.</param>
     public static string? ReadProgram(string root, Lab lab, string language)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (lab.Program is not { } script || !Exists(root, lab.Definition, language)) return null;
         return (script.Starters.GetValueOrDefault(language) ?? File.ReadAllText(FindProgram(root, lab, language))).ReplaceLineEndings("\n");
     }

@@ -22,7 +22,6 @@ public static class AttachedRules
     /// <returns>The same lab if it can meet none of them.</returns>
     public static Lab Apply(Lab lab, string storedRules)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (CompanyRules.Read(storedRules) is not { } rules || lab.Definition is not AuthoredLab definition) return lab;
         var fitted = RuleFit.Find(lab, rules);
         if (!fitted.Any(rule => rule.IsChecked)) return lab;

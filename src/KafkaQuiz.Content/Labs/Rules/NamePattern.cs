@@ -21,16 +21,11 @@ public static partial class NamePattern
     private const string Part = $@"{Legal}|<{Legal}+(?:\|{Legal}+)+>|<[A-Za-z0-9가-힣 _-]+(?::(?:snake_case|camelCase|PascalCase))?>";
 
     /// <summary>Accepts the braces that some conventions use for their placeholders.</summary>
-    public static string Normalize(string pattern)
-    {
-        ArgumentNullException.ThrowIfNull(pattern);
-        return pattern.Trim().Replace('{', '<').Replace('}', '>');
-    }
+    public static string Normalize(string pattern) => pattern.Trim().Replace('{', '<').Replace('}', '>');
 
     /// <returns>What is wrong and how to write it; null for a valid pattern.</returns>
     public static LocalizedText? FindError(string pattern)
     {
-        ArgumentNullException.ThrowIfNull(pattern);
         if (pattern.Length > MaxLength) return new($"{MaxLength}자까지 쓸 수 있습니다.", $"Use at most {MaxLength} characters.");
         if (!WholePattern().IsMatch(pattern))
         {

@@ -19,12 +19,8 @@ public sealed record FittedRule(int Number, RuleKind Kind, bool IsChecked, Local
 public static partial class RuleFit
 {
     /// <summary>One entry for each rule, in order.</summary>
-    public static IReadOnlyList<FittedRule> Find(Lab lab, CompanyRules rules)
-    {
-        ArgumentNullException.ThrowIfNull(lab);
-        ArgumentNullException.ThrowIfNull(rules);
-        return [.. rules.ListKinds().Select((kind, index) => Fit(lab, rules, kind, index + 1))];
-    }
+    public static IReadOnlyList<FittedRule> Find(Lab lab, CompanyRules rules) =>
+        [.. rules.ListKinds().Select((kind, index) => Fit(lab, rules, kind, index + 1))];
 
     private static FittedRule Fit(Lab lab, CompanyRules rules, RuleKind kind, int number)
     {

@@ -14,17 +14,11 @@ public static class RulesLab
     /// <summary>The lab as an instructor's YAML text.</summary>
     /// <param name="title">One line, without braces.</param>
     /// <param name="rules">At least one, and each in its range.</param>
-    public static string Write(string title, CompanyRules rules)
-    {
-        ArgumentNullException.ThrowIfNull(title);
-        ArgumentNullException.ThrowIfNull(rules);
-        return new RulesLabWriter(new SeededCluster(rules)).Write(title);
-    }
+    public static string Write(string title, CompanyRules rules) => new RulesLabWriter(new SeededCluster(rules)).Write(title);
 
     /// <returns>The rules that a lab's tasks check; null if they check none.</returns>
     public static CompanyRules? FindRules(LabDefinition lab)
     {
-        ArgumentNullException.ThrowIfNull(lab);
         if (!lab.Canonical.Contains(Marker, StringComparison.Ordinal)) return null;
 
         var parts = lab.For(0).Tasks.SelectMany(task => task.Check.Everything()).OfType<FollowsRules>().Select(check => check.Rules);

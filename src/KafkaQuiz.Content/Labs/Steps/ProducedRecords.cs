@@ -16,7 +16,6 @@ public sealed class ProducedRecords
 
     public ProducedRecords(Produce step)
     {
-        ArgumentNullException.ThrowIfNull(step);
         _step = step;
         _special = step.Special.GroupBy(special => special.Record).ToDictionary(same => same.Key, same => same.Last());
         _pieces = step.Pieces is { } pieces ? Lay(pieces, step) : [];

@@ -38,7 +38,6 @@ public static class OwnQuestion
     /// </param>
     public static OwnQuestionReading Read(string yaml, string bankKey, string secret = "")
     {
-        ArgumentNullException.ThrowIfNull(yaml);
         var faults = new FaultList("question") { IsRelaxed = true };
         if (yaml.Length > MaxLength)
         {

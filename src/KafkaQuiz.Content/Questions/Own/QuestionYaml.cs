@@ -25,7 +25,6 @@ public static class QuestionYaml
     /// <summary>The tree of a question as its author wrote it, without comments, <c>objective</c> and <c>retired</c>.</summary>
     public static JsonObject ToTree(Question question)
     {
-        ArgumentNullException.ThrowIfNull(question);
         var tree = (JsonObject)JsonNode.Parse(question.Info.Canonical)!["question"]!.DeepClone();
         foreach (var (key, value) in JsonNode.Parse(question.Info.Annotations)!.AsObject())
             tree[key] = value?.DeepClone();

@@ -13,7 +13,6 @@ public sealed record GraderSuggestion(QuestionKind Kind, string Yaml, bool Drops
     /// <summary>The suggestion for a question in YAML; null if there is none.</summary>
     public static GraderSuggestion? Find(string yaml)
     {
-        ArgumentNullException.ThrowIfNull(yaml);
         if (yaml.Length > OwnQuestion.MaxLength || QuestionYaml.Parse(yaml, out _) is not JsonObject tree)
             return null;
         if (tree["kind"]?.ToString() != QuestionKind.ShortText.Name())

@@ -20,8 +20,6 @@ public static class TaskRequirements
     /// <param name="memory">The learner's progress, so that no open question is answered here. Null for an author's preview.</param>
     public static IReadOnlyList<LocalizedText> List(Lab lab, LabTask task, LabMemory? memory)
     {
-        ArgumentNullException.ThrowIfNull(lab);
-        ArgumentNullException.ThrowIfNull(task);
         if (!task.ShowsRequirements) return [];
 
         // A question has its own field.

@@ -28,8 +28,6 @@ public static class CauseSymptoms
     /// <summary>The symptom of a cause in the scenario that the draft gets with it.</summary>
     public static LocalizedText Describe(string cause, IncidentDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
-
         // Only the batch job's consumer starts new partitions at their end.
         return symptoms[(cause, draft.BasedOn) is ("partitions-added", "gaps-in-the-report") ? "short-retention" : cause];
     }

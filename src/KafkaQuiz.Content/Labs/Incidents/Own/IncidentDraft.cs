@@ -82,8 +82,6 @@ public sealed record IncidentDraft
     /// <summary>Makes a draft of the values and texts that are stored under its keys, such as <c>minutes-before</c>.</summary>
     public static IncidentDraft Create(Func<string, string> getValue, Func<string, LocalizedText> getText)
     {
-        ArgumentNullException.ThrowIfNull(getValue);
-        ArgumentNullException.ThrowIfNull(getText);
         return new()
         {
             Title = Text("title"),

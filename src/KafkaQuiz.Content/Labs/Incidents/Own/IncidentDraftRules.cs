@@ -16,8 +16,6 @@ public static partial class IncidentDraftRules
     /// <returns>What is wrong and what to do, by the key of the value.</returns>
     public static IReadOnlyDictionary<string, LocalizedText> FindErrors(IncidentDraft draft, CourseContent course)
     {
-        ArgumentNullException.ThrowIfNull(draft);
-        ArgumentNullException.ThrowIfNull(course);
         var errors = new Dictionary<string, LocalizedText>();
         CheckTexts(draft, errors);
         CheckCause(draft, course, errors);
@@ -31,7 +29,6 @@ public static partial class IncidentDraftRules
     /// <returns>Null unless the ticket names the cause.</returns>
     public static LocalizedText? FindTicketWarning(IncidentDraft draft)
     {
-        ArgumentNullException.ThrowIfNull(draft);
         if (CauseWords.Find(draft.Cause, draft.Ticket) is not { } words) return null;
         return new(
             $"티켓의 ‘{words}’ 부분에서 원인이 드러날 수 있습니다. 원인에 대한 설명은 포스트모템으로 옮기세요.",

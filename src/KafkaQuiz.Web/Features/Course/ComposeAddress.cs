@@ -13,9 +13,6 @@ internal static class ComposeAddress
     private const string AsWritten = "http://localhost:5080" + Folder;
 
     /// <summary>Markdown whose download commands work for whoever makes the request.</summary>
-    public static string Fill(string markdown, HttpContext http)
-    {
-        var settings = http.RequestServices.GetRequiredService<Settings>();
-        return markdown.Replace(AsWritten, PublicAddress.Of(settings, http.Request, Folder), StringComparison.Ordinal);
-    }
+    public static string Fill(string markdown, Settings settings, HttpRequest request) =>
+        markdown.Replace(AsWritten, PublicAddress.Of(settings, request, Folder), StringComparison.Ordinal);
 }

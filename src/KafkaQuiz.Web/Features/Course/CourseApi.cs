@@ -1,6 +1,7 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Api;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 using Microsoft.AspNetCore.Http.HttpResults;
 
@@ -117,11 +118,11 @@ internal static class CourseApi
         });
     }
 
-    private static Results<Ok<NoteJson>, NotFound> Note(HttpContext http, string id, CurrentCourse course)
+    private static Results<Ok<NoteJson>, NotFound> Note(HttpContext http, string id, CurrentCourse course, Settings settings)
     {
         if (course.Content.Note(id)?.In(ContentLanguage.Chosen) is not { } note) return TypedResults.NotFound();
         var paragraphs = note.Paragraphs.Select(
-            paragraph => new ParagraphJson(paragraph.Anchor, paragraph.Title, ComposeAddress.Fill(paragraph.Body, http)));
+            paragraph => new ParagraphJson(paragraph.Anchor, paragraph.Title, ComposeAddress.Fill(paragraph.Body, settings, http.Request)));
         return TypedResults.Ok(new NoteJson(id, note.Intro, [.. paragraphs]));
     }
 

@@ -9,8 +9,9 @@ namespace KafkaQuiz.Web.Features.Home;
 internal static class HomeSetup
 {
     public static void AddHome(this IServiceCollection services) =>
-        services.AddScoped<ReadDashboard>().AddScoped<ReadUnderstanding>().AddScoped<ReadTaughtClasses>()
-            .AddScoped<LearnerPages>().AddScoped<SearchSite>().AddSingleton<NoteIndexes>();
+        services.AddScoped<ReadDashboard>().AddScoped<ReadUnderstanding>().AddScoped<ReadTaughtClasses>().AddScoped<ReadOwnDetails>()
+            .AddScoped<ReadHomePage>().AddScoped<ReadChapterPage>().AddScoped<ReadSectionPage>().AddScoped<ReadProgressPage>()
+            .AddScoped<ReadOwnClasses>().AddScoped<LearnerPages>().AddScoped<SearchSite>().AddSingleton<NoteIndexes>();
 
     public static void MapHomeApi(this IEndpointRouteBuilder api) => DashboardApi.Map(ClassApi.MapGroup(api));
 

@@ -37,20 +37,19 @@ internal static class LabsSetup
         });
         services.AddHostedService<OwnPorts>();
         services.AddSingleton<ClusterSecret>();
-        services.AddSingleton(provider =>
+        services.AddSingletonFrom((IDataProtectionProvider protection) =>
         {
-            var protector = provider.GetRequiredService<IDataProtectionProvider>().CreateProtector("KafkaQuiz.Labs.SavedCluster.v1");
+            var protector = protection.CreateProtector("KafkaQuiz.Labs.SavedCluster.v1");
             return new SaveEncryption(protector.Protect, protector.Unprotect);
         });
         services.AddSingleton<SleepingBenches>();
         if (settings.Database.Length > 0) services.AddSharedBenches();
-        else services.AddSingleton<IKeptBenches>(provider => provider.GetRequiredService<SleepingBenches>());
+        else services.AddSingletonFrom<SleepingBenches, IKeptBenches>(sleeping => sleeping);
         services.AddSingleton<BenchLife>();
         services.AddSingleton<LabQueues>();
         services.AddSingleton<LearnerBudgets>();
-        services.AddSingleton<PracticeBenches>();
         services.AddHealthChecks().AddCheck<LabsHealth>("labs", tags: [Health.Ready]);
-        services.AddHostedService(provider => provider.GetRequiredService<PracticeBenches>());
+        services.AddHostedSingleton<PracticeBenches>();
         services.AddHostedService<ForgottenBenches>();
         services.AddRemoteAccess(settings);
         services.AddRelays();
@@ -58,8 +57,7 @@ internal static class LabsSetup
         services.AddSingleton<Preparations>();
         services.AddSingleton<LabVersions>();
         // Hosted services stop in reverse order, so the watches grade the practice clusters before these are suspended.
-        services.AddSingleton<LabWatches>();
-        services.AddHostedService(provider => provider.GetRequiredService<LabWatches>());
+        services.AddHostedSingleton<LabWatches>();
         services.AddScoped<LabCatalog>();
         services.AddScoped<LabSessions>();
         services.AddScoped<StartLab>();
@@ -73,8 +71,9 @@ internal static class LabsSetup
         services.AddScoped<IncidentReviews>();
         services.AddScoped<LabExams>().AddScoped<HandInExam>().AddScoped<StartExamSessions>().AddScoped<SetAsideSessions>();
         services.AddScoped<PrepareRun>().AddScoped<DownloadStarter>().AddScoped<RunStarter>().AddSingleton<StarterRunLimit>();
-        services.AddSingleton<OutageProbe>().AddHostedService(provider => provider.GetRequiredService<OutageProbe>());
-        services.AddScoped<ProgramDrafts>().AddScoped<ProgramSources>().AddSingleton(BrowserLibraries.Find);
+        services.AddHostedSingleton<OutageProbe>();
+        services.AddScoped<ProgramDrafts>().AddScoped<ProgramSources>();
+        services.AddSingletonFrom<IWebHostEnvironment, BrowserLibraries>(BrowserLibraries.Find);
         services.AddScoped<ConnectCluster>();
         services.AddScoped<DisconnectCluster>();
         services.AddScoped<PrepareCluster>().AddScoped<RequestPreparation>();
@@ -83,12 +82,11 @@ internal static class LabsSetup
         services.AddScoped<SaveAnswers>();
         services.AddScoped<EvaluateLab>().AddScoped<SubmitEvidence>();
         services.AddScoped<ListEvaluations>().AddScoped<LearnerVerdicts>();
-        services.AddSingleton<WatchDuty>();
-        services.AddScoped<LabView>();
+        services.AddSingleton<WatchDuty>().AddSingleton<WatchServices>().AddScoped<TurnServices>();
+        services.AddSingleton<PracticeStream>().AddScoped<ReadLiveTasks>();
+        services.AddScoped<LabView>().AddScoped<ReadExamParts>().AddScoped<ReadExamTime>().AddScoped<ReadPlaygroundPage>();
         services.AddScoped<NextSteps>();
-        services.AddScoped<LabRecords>();
-        services.AddScoped<IGuestWork>(provider => provider.GetRequiredService<LabRecords>());
-        services.AddScoped<IPersonalData>(provider => provider.GetRequiredService<LabRecords>());
+        services.AddScoped<LabRecords>().AddScoped<IGuestWork, LabRecords>().AddScoped<IPersonalData, LabRecords>();
         services.AddSingleton<WorkLogWriter>().AddSingleton<RecordWork>();
         services.AddScoped<WorkLogReader>().AddScoped<ReadOwnLog>().AddScoped<IPersonalData, ReadOwnLog>();
         services.AddPagePart<LabWorkspace, DebriefLink>();

@@ -7,20 +7,23 @@ namespace KafkaQuiz.Web.Features.Authoring.Banks;
 /// <summary>Guards every address of a bank, of pages and API alike. An endpoint that names no role is for the owner alone.</summary>
 internal static class BankRoutes
 {
-    private sealed record NeededRole(BankRole Role);
-
     public static RouteGroupBuilder MapBanks(this IEndpointRouteBuilder routes) =>
         routes.MapGroup("/banks").RequireAuthorization(AccountPolicies.Instructor);
 
-    public static RouteGroupBuilder MapOneBank(this RouteGroupBuilder banks) => banks.MapGroup("/{bank}").AddEndpointFilter(GuardAsync);
+    public static RouteGroupBuilder MapOneBank(this RouteGroupBuilder banks) => banks.MapGroup("/{bank}")
+        .AddEndpointFilter((call, next) => call.HttpContext.RequestServices.GetRequiredService<BankGuard>().InvokeAsync(call, next));
 
     public static RouteHandlerBuilder For(this RouteHandlerBuilder endpoint, BankRole role) => endpoint.WithMetadata(new NeededRole(role));
+}
 
-    private static async ValueTask<object?> GuardAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
+internal sealed record NeededRole(BankRole Role);
+
+internal sealed class BankGuard(BankAccess access, ExamineeKeys keys)
+{
+    public async ValueTask<object?> InvokeAsync(EndpointFilterInvocationContext call, EndpointFilterDelegate next)
     {
         var http = call.HttpContext;
         var needed = http.GetEndpoint()!.Metadata.GetMetadata<NeededRole>()?.Role ?? BankRole.Owner;
-        var access = http.RequestServices.GetRequiredService<BankAccess>();
         bool isOpen = await access.TryOpenAsync(http.User, (string)http.GetRouteValue("bank")!, needed, http.RequestAborted);
         bool hasValidName = http.GetRouteValue("name") is not string name || QuestionTexts.IsName(name);
         if (!isOpen || !hasValidName) return TypedResults.NotFound();
@@ -28,10 +31,10 @@ internal static class BankRoutes
     }
 
     /// <summary>A bank that a colleague has shared stays closed to somebody who sits an exam from it. Its owner wrote the keys.</summary>
-    private static async Task<bool> IsWithheldAsync(HttpContext http, OpenBank bank)
+    private async Task<bool> IsWithheldAsync(HttpContext http, OpenBank bank)
     {
         if (bank.Role == BankRole.Owner) return false;
-        var withheld = await http.RequestServices.GetRequiredService<ExamineeKeys>().WithheldAsync(http.User, http.RequestAborted);
+        var withheld = await keys.WithheldAsync(http.User, http.RequestAborted);
         return withheld.Any(question => OwnQuestion.GetBankKey(question) == bank.Key);
     }
 }

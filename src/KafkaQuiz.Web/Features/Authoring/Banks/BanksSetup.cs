@@ -11,6 +11,7 @@ using KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks;
@@ -20,7 +21,7 @@ internal static class BanksSetup
 {
     public static void AddBanks(this IServiceCollection services)
     {
-        services.AddScoped<BankAccess>();
+        services.AddScoped<BankAccess>().AddScoped<BankGuard>();
         services.AddScoped<BankWrites>();
         services.AddScoped<ManageBank>();
         services.AddScoped<BankClasses>();
@@ -33,13 +34,14 @@ internal static class BanksSetup
         services.AddScoped<CourseReports>();
         services.AddScoped<IPrivateFigures, PrivateFigures>();
         services.AddSingleton(_ => new SolutionChecks(SolutionChecks.DefaultTimeout));
-        services.AddSingleton<LabTestJobs>();
-        services.AddHostedService(provider => provider.GetRequiredService<LabTestJobs>());
+        services.AddHostedSingleton<LabTestJobs>();
         services.AddScoped<TestLab>();
         services.AddScoped<ResolveMistake>();
         services.AddScoped<ManageLabs>();
         services.AddScoped<ShareLab>();
         services.AddScoped<ReadLabUse>();
+        services.AddScoped<ReadLabEditorPage>().AddScoped<ReadLabTestPage>().AddScoped<ReadProgramLabPage>();
+        services.AddScoped<OwnLabs.Incidents.ReadIncidentFormPage>();
         services.AddScoped<IPersonalData, ManageLabs>();
         services.AddScoped<SaveLab>();
         services.AddScoped<OwnLabs.Incidents.CheckIncidentTime>();

@@ -70,20 +70,24 @@ internal static class OwnLabPages
     }
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, string lab, string? saved, ManageLabs labs, SaveLab save, CancellationToken cancellationToken)
+        HttpContext http, string lab, string? saved, ManageLabs labs, SaveLab save, ReadLabEditorPage editor, ReadLabUse use,
+        CancellationToken cancellationToken)
     {
-        if (await labs.FindAsync(http.User.UserId(), lab, cancellationToken) is not { } stored)
+        var user = http.User.UserId();
+        if (await labs.FindAsync(user, lab, cancellationToken) is { } stored)
         {
-            var shared = await labs.FindReadableAsync(http.User.UserId(), lab, cancellationToken);
-            return shared is null ? TypedResults.NotFound() : new RazorComponentResult<SharedLabPage>(new { Lab = shared });
+            var state = new LabEditorState(stored, stored.Yaml, stored.Revision, save.Validate(stored, stored.Yaml));
+            return await editor.HandleAsync(user, state with { IsSaved = saved is not null }, cancellationToken);
         }
 
-        return Render(
-            new LabEditorState(stored, stored.Yaml, stored.Revision, save.Validate(stored, stored.Yaml)) { IsSaved = saved is not null });
+        return await labs.FindReadableAsync(user, lab, cancellationToken) is { } shared
+            ? new RazorComponentResult<SharedLabPage>(new { Lab = shared, Use = await use.HandleAsync(user, shared, cancellationToken) })
+            : TypedResults.NotFound();
     }
 
     private static async Task<IResult> EditAsync(
-        HttpContext http, string lab, IFormCollection form, ManageLabs labs, SaveLab save, TestLab tests, CancellationToken cancellationToken)
+        HttpContext http, string lab, IFormCollection form, ManageLabs labs, SaveLab save, TestLab tests, ReadLabEditorPage editor,
+        CancellationToken cancellationToken)
     {
         var owner = http.User.UserId();
         if (await labs.FindAsync(owner, lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
@@ -91,7 +95,10 @@ internal static class OwnLabPages
         string yaml = SaveLab.Normalize(form["yaml"]);
         int revision = int.TryParse(form["revision"], NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : 0;
         if (action is not ("draft" or "try" or "test" or "publish"))
-            return Render(new LabEditorState(stored, yaml, revision, save.Validate(stored, yaml)) { IsPosted = true });
+        {
+            var previewed = new LabEditorState(stored, yaml, revision, save.Validate(stored, yaml)) { IsPosted = true };
+            return await editor.HandleAsync(owner, previewed, cancellationToken);
+        }
 
         var refusal = await save.SaveAsync(lab, yaml, revision, cancellationToken);
         bool isSaved = refusal is null;
@@ -108,14 +115,15 @@ internal static class OwnLabPages
 
         // The next save may replace only a text that the author has seen: their own, or one that the page compares with theirs.
         bool isSeen = current.Yaml == yaml || refusal.IsConflict;
-        return Render(new LabEditorState(current, yaml, isSeen ? current.Revision : revision, save.Validate(current, yaml))
+        var state = new LabEditorState(current, yaml, isSeen ? current.Revision : revision, save.Validate(current, yaml))
         {
             Refused = DescribeRefusal(isSaved, action),
             Reasons = refusal.Reasons,
             HasConflict = refusal.IsConflict,
             IsSaved = current.Yaml == yaml,
             IsPosted = true,
-        });
+        };
+        return await editor.HandleAsync(owner, state, cancellationToken);
     }
 
     private static async Task<IResult> VersionsAsync(HttpContext http, string lab, ManageLabs labs, CancellationToken cancellationToken)
@@ -145,13 +153,5 @@ internal static class OwnLabPages
     {
         var owned = await labs.ListAsync(http.User.UserId(), cancellationToken);
         return new RazorComponentResult<OwnLabListPage>(new { Entries = owned, Errors = errors }).WithStatus(errors);
-    }
-
-    private static RazorComponentResult Render(LabEditorState state)
-    {
-        RazorComponentResult page = new RazorComponentResult<LabEditorPage>(new { State = state });
-        if (state.Refused is not null)
-            page.StatusCode = state.HasConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity;
-        return page;
     }
 }

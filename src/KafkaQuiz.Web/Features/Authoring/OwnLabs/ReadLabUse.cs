@@ -13,7 +13,7 @@ namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
 /// <param name="OwnClusterObstacle">Why it cannot run on a learner's own Kafka; null if it can.</param>
 /// <param name="ClassesToRegrade">Their open classes that have work on an earlier version, and no regrade with this one.</param>
 /// <param name="OpenClasses">The classes in which they can assign it.</param>
-internal sealed record LabUse(
+public sealed record LabUse(
     LocalizedText? OwnClusterObstacle, IReadOnlyList<Classroom> ClassesToRegrade, IReadOnlyList<Classroom> OpenClasses);
 
 internal sealed class ReadLabUse(KafkaQuizDbContext database, LabVersions versions)

@@ -33,7 +33,7 @@ internal static class SearchEndpoints
 {
     public static void MapSearchPage(this IEndpointRouteBuilder site)
     {
-        site.MapGet("/search", IResult (string? q) => new RazorComponentResult<SearchPage>(new { Query = q?.Trim() ?? "" }));
+        site.MapGet("/search", ShowAsync);
 
         // The form is posted, because a stack trace does not fit into an address. The results still get one.
         site.MapPost("/search", IResult (IFormCollection form, CurrentCourse course) =>
@@ -42,6 +42,21 @@ internal static class SearchEndpoints
 
     public static void MapSearchApi(this IEndpointRouteBuilder api) => api.MapGet("/search", FindAsync).AllowAnonymous().WithTags("course")
         .WithSummary("Search notes, terms, settings, labs, errors and help for the words in q");
+
+    private static async Task<IResult> ShowAsync(
+        HttpContext http, string? q, CurrentCourse course, Scoped<SearchSite> search, CancellationToken cancellationToken)
+    {
+        string query = q?.Trim() ?? "";
+        SearchFindings? found = null;
+        if (query.Length > 0)
+        {
+            var content = course.Content;
+            var index = SearchIndex.For(content.Full);
+            found = new(await search.RunAsync(site => site.HandleAsync(index, http.User, query, cancellationToken)), index, content);
+        }
+
+        return new RazorComponentResult<SearchPage>(new { Query = query, Found = found });
+    }
 
     private static async Task<Ok<SearchResultsJson>> FindAsync(
         HttpContext http, string? q, bool? optional, CurrentCourse course, SearchSite search, CancellationToken cancellationToken)

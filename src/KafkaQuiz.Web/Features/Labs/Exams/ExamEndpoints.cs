@@ -70,31 +70,19 @@ internal static class ExamEndpoints
         };
 
     private static async Task<Results<Ok<PracticalExamTimeJson>, ProblemHttpResult>> GetTimeAsync(
-        HttpContext http, Guid session, CancellationToken cancellationToken) =>
-        await ReadTimeAsync(http.RequestServices, http.User.UserId(), session, cancellationToken) is { } time
-            ? TypedResults.Ok(time)
-            : NoExam();
+        HttpContext http, Guid session, ReadExamTime read, CancellationToken cancellationToken) =>
+        await read.HandleAsync(http.User.UserId(), session, cancellationToken) is { } time ? TypedResults.Ok(time) : NoExam();
 
     private static async Task<IResult> FollowTimeAsync(
-        HttpContext http, Guid session, LabExams exams, ClockStreams streams, CancellationToken cancellationToken)
+        HttpContext http, Guid session, LabExams exams, Scoped<ReadExamTime> times, ClockStreams streams,
+        CancellationToken cancellationToken)
     {
         var learner = http.User.UserId();
         if (await exams.FindAsync(learner, session, cancellationToken) is not { } exam) return TypedResults.NotFound();
         var clock = new FollowedClock(
-            exam.AssignmentId, exam.MemberId, async (services, cancel) => await ReadTimeAsync(services, learner, session, cancel));
+            exam.AssignmentId, exam.MemberId,
+            async (_, cancel) => await times.RunAsync(read => read.HandleAsync(learner, session, cancel)));
         return streams.Open(http.User, clock);
-    }
-
-    private static async Task<PracticalExamTimeJson?> ReadTimeAsync(
-        IServiceProvider services, Guid learner, Guid session, CancellationToken cancellationToken)
-    {
-        if (await services.GetRequiredService<LabExams>().FindAsync(learner, session, cancellationToken) is not { } exam) return null;
-        var unread = await services.GetRequiredService<OwnMessages>().AtLabAsync(learner, exam.LabId, cancellationToken) ?? [];
-        return new PracticalExamTimeJson(services.GetRequiredService<TimeProvider>().GetUtcNow(), exam.EndsAt, exam.HandedInAt, unread)
-        {
-            EndReason = exam.HandedInAt is null ? AttemptEndTexts.ExplainIfUnusual(exam.End) : null,
-            Parts = [.. exam.Parts.Select(entry => new ExamSessionJson(entry.Part.Lab, entry.Part.Weight, entry.Session))],
-        };
     }
 
     private static ProblemHttpResult NoExam() =>

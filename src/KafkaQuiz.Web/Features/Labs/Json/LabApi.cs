@@ -1,5 +1,4 @@
 using System.Net.ServerSentEvents;
-using System.Runtime.CompilerServices;
 using System.Text.Json;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
@@ -84,21 +83,25 @@ internal static class LabApi
     }
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> StartAsync(
-        HttpContext http, string lab, StartJson? body, StartLab start, CancellationToken cancellationToken) =>
+        HttpContext http, string lab, StartJson? body, StartLab start, Settings settings, CancellationToken cancellationToken) =>
         await start.HandleAsync(http.User.UserId(), lab, body?.Restart == true, SentId.ForNew(http), cancellationToken) switch
         {
             null => Problem(404, T("해당 실습을 찾을 수 없습니다.", "There is no such lab.")),
             { Refusal.Problem: { } problem } => Problem(422, problem.Shown()),
-            var started => TypedResults.Ok(LabSessionJson.Of(started.Run, http)),
+            var started => TypedResults.Ok(LabSessionJson.Of(started.Run, settings, http.Request)),
         };
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> CurrentAsync(
-        HttpContext http, string lab, LabSessions sessions, CancellationToken cancellationToken) =>
-        await sessions.CurrentAsync(http.User.UserId(), lab, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run, http)) : NoSession();
+        HttpContext http, string lab, LabSessions sessions, Settings settings, CancellationToken cancellationToken) =>
+        await sessions.CurrentAsync(http.User.UserId(), lab, cancellationToken) is { } run
+            ? TypedResults.Ok(LabSessionJson.Of(run, settings, http.Request))
+            : NoSession();
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> GetAsync(
-        HttpContext http, Guid session, LabSessions sessions, CancellationToken cancellationToken) =>
-        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run, http)) : NoSession();
+        HttpContext http, Guid session, LabSessions sessions, Settings settings, CancellationToken cancellationToken) =>
+        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run
+            ? TypedResults.Ok(LabSessionJson.Of(run, settings, http.Request))
+            : NoSession();
 
     private static async Task<Results<NoContent, ProblemHttpResult>> ConnectAsync(
         HttpContext http, Guid session, ClusterForm body, ConnectCluster connect, CancellationToken cancellationToken) =>
@@ -123,7 +126,8 @@ internal static class LabApi
         };
 
     private static async Task<Results<Ok<LabSessionJson>, ProblemHttpResult>> AnswerAsync(
-        HttpContext http, Guid session, AnswersJson body, SaveAnswers save, LabSessions sessions, CancellationToken cancellationToken)
+        HttpContext http, Guid session, AnswersJson body, SaveAnswers save, LabSessions sessions, Settings settings,
+        CancellationToken cancellationToken)
     {
         // A body may leave out what its type promises.
         if (body.Answers is not { } answers) return Problem(400, T("answers에 답을 id별로 넣으세요.", "answers must map each id to its answer."));
@@ -135,7 +139,9 @@ internal static class LabApi
                 statusCode: 422,
                 extensions: [KeyValuePair.Create("errors", (object?)result.Problems.ToDictionary(problem => problem.Key, problem => problem.Value.Shown(), StringComparer.Ordinal))]);
         }
-        return await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run ? TypedResults.Ok(LabSessionJson.Of(run, http)) : NoSession();
+        return await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run
+            ? TypedResults.Ok(LabSessionJson.Of(run, settings, http.Request))
+            : NoSession();
     }
 
     private static async Task<Results<Ok<LabVerdictJson>, ProblemHttpResult>> EvaluateAsync(
@@ -188,22 +194,18 @@ internal static class LabApi
         [Microsoft.AspNetCore.Mvc.FromQuery(Name = "poll")] string? _,
         LabSessions sessions,
         LabWatches watches,
+        LearnerVerdicts verdicts,
+        IOptions<JsonOptions> json,
         TimeProvider time,
-        CancellationToken cancellationToken) =>
-        await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is { } run
-            ? new EventStream(VerdictsAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken), time)
-            : NoSession();
-
-    private static async IAsyncEnumerable<SseItem<string>> VerdictsAsync(
-        IServiceProvider services, LabRun run, IAsyncEnumerable<LabVerdict> verdicts,
-        [EnumeratorCancellation] CancellationToken cancellationToken)
+        CancellationToken cancellationToken)
     {
-        var json = services.GetRequiredService<IOptions<JsonOptions>>().Value.SerializerOptions;
-        var learnerVerdicts = services.GetRequiredService<LearnerVerdicts>();
-        await foreach (var verdict in verdicts.WithCancellation(cancellationToken))
+        if (await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is not { } run) return NoSession();
+        return new EventStream(watches.WatchAsync(session, cancellationToken).Select(ToEventAsync), time);
+
+        async ValueTask<SseItem<string>> ToEventAsync(LabVerdict verdict, CancellationToken cancel)
         {
-            var shown = await learnerVerdicts.ShowAsync(run, verdict, cancellationToken);
-            yield return new SseItem<string>(JsonSerializer.Serialize(LabVerdictJson.Of(shown), json), "verdict");
+            var shown = LabVerdictJson.Of(await verdicts.ShowAsync(run, verdict, cancel));
+            return new(JsonSerializer.Serialize(shown, json.Value.SerializerOptions), "verdict");
         }
     }
 

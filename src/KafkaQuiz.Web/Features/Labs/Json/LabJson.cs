@@ -6,6 +6,7 @@ using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 
 namespace KafkaQuiz.Web.Features.Labs.Json;
@@ -57,12 +58,12 @@ internal sealed record LabSessionJson(
     /// </summary>
     public bool IsAlwaysWatched { get; init; }
 
-    public static LabSessionJson Of(LabRun run, HttpContext http) => new(
+    public static LabSessionJson Of(LabRun run, Settings settings, HttpRequest request) => new(
         run.Session.Id,
         run.Session.LabId,
         run.Session.StartedAt,
         run.Lab.OpenVars,
-        ComposeAddress.Fill(run.Told(run.Lab.Page), http),
+        ComposeAddress.Fill(run.Told(run.Lab.Page), settings, request),
         [.. run.Lab.Tasks.Select(task => LabTaskJson.From(task, run))],
         run.Session.Servers,
         run.NeedsSetup,

@@ -1,3 +1,4 @@
+using System.Security.Claims;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
@@ -65,7 +66,7 @@ internal static class LabPages
         // The playground shares the forms of practice clusters, which lead back here.
         if (lab == LabSession.PlaygroundId) return new SeeOther(PlaygroundPages.Address);
         if (RecordingAddress.FindPage(lab) is { } recorder) return new SeeOther(recorder);
-        if (await view.OfAsync(http.User.FindUserId(), lab, cancellationToken) is not { } model) return TypedResults.NotFound();
+        if (await view.OfAsync(http.User, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
         Programs.ProgramLanguage.Remember(http);
         var typed = Answers(http.Request.Query);
         if (http.Request.Query.TryGetValue(UnsavedField, out var purpose))
@@ -83,11 +84,12 @@ internal static class LabPages
     }
 
     private static async Task<IResult> ReturnUnsavedAsync(
-        Guid learner, string lab, Dictionary<string, string?> typed, bool isConfirming, LabView view, CancellationToken cancellationToken)
+        ClaimsPrincipal user, string lab, Dictionary<string, string?> typed, bool isConfirming, LabView view,
+        CancellationToken cancellationToken)
     {
         var address = AddressWithUnsaved(lab, typed, isConfirming);
         if (address.Length <= LongestAddress) return new SeeOther(address + (isConfirming ? "#answer-form" : "#tasks"));
-        if (await view.OfAsync(learner, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
+        if (await view.OfAsync(user, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
         return ShowUnsaved(model, typed, isConfirming);
     }
 
@@ -150,21 +152,21 @@ internal static class LabPages
     {
         if (http.User.FindUserId() is not { } learner) return TypedResults.NotFound();
         if (form[UnsavedField] == Confirm)
-            return await ReturnUnsavedAsync(learner, lab, Answers(form), isConfirming: true, view, cancellationToken);
+            return await ReturnUnsavedAsync(http.User, lab, Answers(form), isConfirming: true, view, cancellationToken);
         var typed = ChangedAnswers(form);
         if (await save.HandleAsync(learner, session, typed, cancellationToken) is not { } result) return TypedResults.NotFound();
         return result.Problems.Count == 0
             ? new SeeOther(Address(lab) + "#answers")
-            : await ReturnProblemsAsync(learner, lab, typed, result, view, cancellationToken);
+            : await ReturnProblemsAsync(http.User, lab, typed, result, view, cancellationToken);
     }
 
     private static async Task<IResult> ReturnProblemsAsync(
-        Guid learner, string lab, Dictionary<string, string?> typed, SaveAnswers.Result result, LabView view,
+        ClaimsPrincipal user, string lab, Dictionary<string, string?> typed, SaveAnswers.Result result, LabView view,
         CancellationToken cancellationToken)
     {
         var again = Address(lab) + QueryString.Create(result.Problems.Keys.Select(id => KeyValuePair.Create(AnswerField + id, typed[id])));
         if (again.Length <= LongestAddress) return new SeeOther(again);
-        if (await view.OfAsync(learner, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
+        if (await view.OfAsync(user, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
         return new RazorComponentResult<LabPage>(new { View = model, Answers = typed, AnswerProblems = result.Problems }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
     }
 
@@ -182,10 +184,10 @@ internal static class LabPages
         var saved = saves ? await save.HandleAsync(learner, session, typed, cancellationToken) : null;
         if (await evaluate.HandleAsync(learner, session, cancellationToken) is null) return TypedResults.NotFound();
 
-        if (saved is { Problems.Count: > 0 }) return await ReturnProblemsAsync(learner, lab, typed, saved, view, cancellationToken);
+        if (saved is { Problems.Count: > 0 }) return await ReturnProblemsAsync(http.User, lab, typed, saved, view, cancellationToken);
         return typed.Count == 0 || saves
             ? new SeeOther(Address(lab) + "#tasks")
-            : await ReturnUnsavedAsync(learner, lab, typed, isConfirming: false, view, cancellationToken);
+            : await ReturnUnsavedAsync(http.User, lab, typed, isConfirming: false, view, cancellationToken);
     }
 
     /// <summary>
@@ -202,7 +204,7 @@ internal static class LabPages
     internal static async Task<IResult> ViewAsync(
         HttpContext http, string lab, LabView view, string? problem, ClusterForm? typed, CancellationToken cancellationToken)
     {
-        if (lab == LabSession.PlaygroundId) return await PlaygroundPages.ShowProblemAsync(http, problem, cancellationToken);
+        if (lab == LabSession.PlaygroundId) return await view.ShowPlaygroundAsync(http, problem, cancellationToken);
         if (RecordingAddress.FindPage(lab) is not null)
             return TypedResults.Text(problem, statusCode: StatusCodes.Status422UnprocessableEntity);
         return await ViewAsync(http, lab, view, http.User.FindUserId(), problem, typed, cancellationToken);
@@ -211,7 +213,8 @@ internal static class LabPages
     private static async Task<IResult> ViewAsync(
         HttpContext http, string lab, LabView view, Guid? learner, string? problem, ClusterForm? typed, CancellationToken cancellationToken)
     {
-        if (await view.OfAsync(learner, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
+        if (await view.OfAsync(learner, http.User.HasAccount(), lab, cancellationToken) is not { } model)
+            return TypedResults.NotFound();
         return new RazorComponentResult<LabPage>(new { View = model, Problem = problem, Typed = typed })
         {
             StatusCode = problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity,

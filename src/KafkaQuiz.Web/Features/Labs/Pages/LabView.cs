@@ -1,14 +1,19 @@
+using System.Security.Claims;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
+using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
+using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Watching;
+using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Pages;
 
@@ -52,6 +57,12 @@ public sealed record LabViewModel(
     /// <summary>The points that count instead of the verdict's; null if those are the best.</summary>
     internal decimal? EarlierBest { get; init; }
 
+    /// <summary>The learner's class is sitting an exam on this lab, so it cannot be started as practice.</summary>
+    internal bool IsBeingExamined { get; init; }
+
+    /// <summary>Empty unless the session is part of an exam with several labs.</summary>
+    internal IReadOnlyList<ExamPartLink> ExamParts { get; init; } = [];
+
     /// <summary>What comes after the lab; null before it is finished.</summary>
     public NextStep? Next { get; init; }
 }
@@ -60,17 +71,28 @@ public sealed record LabViewModel(
 internal sealed class LabView(
     LabCatalog catalog, LabSessions sessions, ListEvaluations evaluations, LabRecords records, NextSteps next, PracticeBenches benches,
     LabWatches watches, LearnerVerdicts verdicts, ReadRelayView relay, ProgramDrafts drafts, BrowserLibraries libraries,
-    AssignedRules rules, IDatabaseReader reader, TimeProvider time)
+    AssignedRules rules, Scoped<ReadExamParts> examParts, Scoped<ReadPlaygroundPage> playground, IDatabaseReader reader, TimeProvider time)
 {
+    /// <summary>The playground shares the forms of practice clusters, and shows their refusals on its own page.</summary>
+    public Task<IResult> ShowPlaygroundAsync(HttpContext http, string? problem, CancellationToken cancellationToken) =>
+        playground.RunAsync(page => page.HandleAsync(http, null, problem, cancellationToken));
+
     /// <returns>Null where there is no such lab.</returns>
-    public async Task<LabViewModel?> OfAsync(Guid? learner, string lab, CancellationToken cancellationToken)
+    public Task<LabViewModel?> OfAsync(ClaimsPrincipal user, string lab, CancellationToken cancellationToken) =>
+        OfAsync(user.FindUserId(), user.HasAccount(), lab, cancellationToken);
+
+    /// <summary>The same for a learner who may have become a guest during this request.</summary>
+    public async Task<LabViewModel?> OfAsync(Guid? learner, bool hasAccount, string lab, CancellationToken cancellationToken)
     {
         if (await catalog.FindAsync(learner, lab, cancellationToken) is not { } definition) return null;
         if (learner is not { } id) return new LabViewModel(definition, null, null, null, [], false);
         if (await sessions.CurrentAsync(id, lab, cancellationToken) is not { } run)
         {
             definition = await rules.ApplyAsync(id, definition, cancellationToken);
-            return new LabViewModel(definition, null, null, null, [], (await records.OfAsync(id, cancellationToken)).Contains(lab));
+            return new LabViewModel(definition, null, null, null, [], (await records.OfAsync(id, cancellationToken)).Contains(lab))
+            {
+                IsBeingExamined = hasAccount && await catalog.IsBeingExaminedAsync(id, lab, cancellationToken),
+            };
         }
 
         var bench = run.Cluster.IsHosted ? await benches.FindAsync(run.Session.Id, makesRoom: true, cancellationToken) : null;
@@ -107,6 +129,9 @@ internal sealed class LabView(
             Draft = bench is not null && libraries.AreBuilt && drafts.HasStarter(run.Lab)
                 ? await drafts.ReadAsync(run, cancellationToken)
                 : null,
+            ExamParts = run.Exam is { Parts.Count: > 1 } exam
+                ? await examParts.RunAsync(parts => parts.HandleAsync(id, exam, cancellationToken))
+                : [],
             Next = verdict is { IsComplete: true } ? await next.AfterAsync(run, cancellationToken) : null,
         };
     }

@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Host;
@@ -33,72 +32,20 @@ internal static class PlaygroundPages
         own.MapGet("{form}", () => new SeeOther(Address));
     }
 
-    /// <summary>The user's playground, with why a form was refused.</summary>
-    public static Task<IResult> ShowProblemAsync(HttpContext http, string? problem, CancellationToken cancellationToken) =>
-        ShowAsync(http, null, problem, cancellationToken);
-
     private static async Task<IResult> OpenAsync(
-        HttpContext http, string? scene, PlaygroundSessions playgrounds, CancellationToken cancellationToken)
+        HttpContext http, string? scene, PlaygroundSessions playgrounds, ReadPlaygroundPage page, CancellationToken cancellationToken)
     {
         var wanted = playgrounds.FindScene(scene);
-        return wanted is null && scene is not null ? TypedResults.NotFound() : await ShowAsync(http, wanted, null, cancellationToken);
-    }
-
-    /// <summary>The running playground, unless another scene is wanted; otherwise the page that offers to start one.</summary>
-    private static async Task<IResult> ShowAsync(
-        HttpContext http, PlaygroundScene? wanted, string? problem, CancellationToken cancellationToken)
-    {
-        var playgrounds = http.RequestServices.GetRequiredService<PlaygroundSessions>();
-        var benches = http.RequestServices.GetRequiredService<PracticeBenches>();
-        int status = problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity;
-        var current = http.User.FindUserId() is { } user ? await playgrounds.FindCurrentAsync(user, cancellationToken) : null;
-        bool isKept = current is not null && await benches.HasAsync(current.Id, cancellationToken);
-        if (current is not null && isKept && (wanted is null || wanted.Id == current.Scene?.Id))
-        {
-            if (await benches.FindAsync(current.Id, makesRoom: true, cancellationToken) is { } bench)
-            {
-                if (current.Scene?.Level is { } level)
-                {
-                    var form = problem is not null && http.Request.HasFormContentType
-                        ? await http.Request.ReadFormAsync(cancellationToken)
-                        : FormCollection.Empty;
-                    var played = await LevelView.ReadAsync(current, level, bench.Bench, hasFailed: problem is not null, form["line"]);
-                    played = played with { HasBegunCourse = await HasBegunCourseAsync(http, cancellationToken) };
-                    return new RazorComponentResult<LevelPage>(new { View = played, Problem = problem }) { StatusCode = status };
-                }
-
-                var view = new PlaygroundView(current, bench, await bench.LookAsync());
-                var parameters = new { View = view, Problem = problem };
-                return current.Note is null
-                    ? new RazorComponentResult<PlaygroundPage>(parameters) { StatusCode = status }
-                    : new RazorComponentResult<NotePlaygroundPage>(parameters) { StatusCode = status };
-            }
-
-            isKept = !benches.IsDamaged(current.Id);
-            problem ??= (isKept ? StartPlayground.NoRoom : StartPlayground.Damaged).Shown();
-        }
-
-        // Somebody who goes from one level to another has never heard of a playground, and loses nothing.
-        bool isBetweenLevels = wanted?.Level is not null && current?.Scene?.Level is not null;
-        bool warns = isKept && !isBetweenLevels;
-        return new RazorComponentResult<PlaygroundStart>(new { Scene = wanted, HasPlayground = warns, Problem = problem })
-        {
-            StatusCode = status,
-        };
-    }
-
-    private static async Task<bool> HasBegunCourseAsync(HttpContext http, CancellationToken cancellationToken)
-    {
-        var content = http.RequestServices.GetRequiredService<CurrentCourse>().Content;
-        var reader = http.RequestServices.GetRequiredService<ProgressReader>();
-        return (await reader.OfAsync(content, http.User.UserId(), cancellationToken)).Course.HasBegun;
+        if (wanted is null && scene is not null) return TypedResults.NotFound();
+        return await page.HandleAsync(http, wanted, null, cancellationToken);
     }
 
     private static async Task<IResult> StartAsync(
         HttpContext http, IFormCollection form, Guests guests, PlaygroundSessions playgrounds, StartPlayground start,
-        ActInPlayground act, PracticeBenches benches, CancellationToken cancellationToken)
+        ActInPlayground act, PracticeBenches benches, Scoped<ReadPlaygroundPage> pages, CancellationToken cancellationToken)
     {
-        if (form.ContainsKey("note")) return await StartNoteAsync(http, form, guests, playgrounds, start, act, benches, cancellationToken);
+        if (form.ContainsKey("note"))
+            return await StartNoteAsync(http, form, guests, playgrounds, start, act, benches, pages, cancellationToken);
 
         var scene = playgrounds.FindScene(form["scene"]);
         if (scene is null && !string.IsNullOrEmpty(form["scene"])) return TypedResults.NotFound();
@@ -110,7 +57,7 @@ internal static class PlaygroundPages
     /// <summary>Runs an example, in the note's playground if the user has that already. Without an example, it starts over.</summary>
     private static async Task<IResult> StartNoteAsync(
         HttpContext http, IFormCollection form, Guests guests, PlaygroundSessions playgrounds, StartPlayground start,
-        ActInPlayground act, PracticeBenches benches, CancellationToken cancellationToken)
+        ActInPlayground act, PracticeBenches benches, Scoped<ReadPlaygroundPage> pages, CancellationToken cancellationToken)
     {
         var note = await playgrounds.FindNoteAsync(http.User.FindUserId() ?? Guid.Empty, form["note"], cancellationToken);
         bool hasExample = form.ContainsKey("step");
@@ -129,7 +76,7 @@ internal static class PlaygroundPages
         }
 
         return hasExample && current is not null
-            ? await ActAsync(http, current.Id, form, act, benches, cancellationToken)
+            ? await ActAsync(http, current.Id, form, act, benches, pages, cancellationToken)
             : new SeeOther(Address);
     }
 
@@ -140,7 +87,7 @@ internal static class PlaygroundPages
 
     private static async Task<IResult> ActAsync(
         HttpContext http, Guid session, IFormCollection form, ActInPlayground act, PracticeBenches benches,
-        CancellationToken cancellationToken)
+        Scoped<ReadPlaygroundPage> pages, CancellationToken cancellationToken)
     {
         // Not "action": a field of that name hides the form's own property from scripts.
         var request = new PlaygroundAction(
@@ -154,7 +101,7 @@ internal static class PlaygroundPages
         {
             return isFromScript
                 ? TypedResults.Problem(problem, statusCode: StatusCodes.Status422UnprocessableEntity)
-                : await ShowProblemAsync(http, problem, cancellationToken);
+                : await pages.RunAsync(page => page.HandleAsync(http, null, problem, cancellationToken));
         }
 
         if (isFromScript) return TypedResults.Ok(new PlaygroundApi.PlaygroundCommandJson(outcome.Command));

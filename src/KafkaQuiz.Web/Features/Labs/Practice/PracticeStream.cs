@@ -9,7 +9,7 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>What an open page of a practice cluster is told: pictures as they change, at most four a second, and what the terminal prints.</summary>
-internal static class PracticeStream
+internal sealed class PracticeStream(CurrentCourse course, LabQueues queues)
 {
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(250);
 
@@ -17,12 +17,11 @@ internal static class PracticeStream
     private static readonly TimeSpan Settle = TimeSpan.FromMilliseconds(60);
 
     /// <summary>Events <c>picture</c>: HTML.</summary>
-    public static async IAsyncEnumerable<SseItem<string>> PicturesAsync(
+    public async IAsyncEnumerable<SseItem<string>> PicturesAsync(
         PracticeBench bench, string path, LabDefinition? lab, IServiceProvider services,
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var taught = Taught.Before(lab, services.GetRequiredService<CurrentCourse>().Content.Glossary);
-        var queue = services.GetRequiredService<LabQueues>().Pictures;
+        var taught = Taught.Before(lab, course.Content.Glossary);
         string? shown = null;
         var clusterChange = bench.Bench.Machine.WaitForChangeAsync(-1, cancellationToken);
         var askedChange = bench.WhenAskedChanges;
@@ -31,7 +30,7 @@ internal static class PracticeStream
             // An answer uncovers part of the picture without changing the cluster.
             await Task.WhenAny(clusterChange, askedChange);
             if (shown is not null) await Task.Delay(Settle, cancellationToken);
-            await queue.WaitAsync(cancellationToken);
+            await queues.Pictures.WaitAsync(cancellationToken);
             if (clusterChange.IsCompleted) clusterChange = bench.Bench.Machine.WaitForChangeAsync(await LatestAsync(), cancellationToken);
             askedChange = bench.WhenAskedChanges;
             var html = await Fragment.RenderAsync<PicturePanel>(

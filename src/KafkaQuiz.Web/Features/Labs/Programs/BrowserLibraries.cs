@@ -11,9 +11,9 @@ internal sealed record BrowserLibraries(bool AreBuilt)
         + "Built without Node.js 26+ or the npm registry, so pages have no code editor and cannot run programs. "
         + "Programming labs offer their downloads.";
 
-    public static BrowserLibraries Find(IServiceProvider services)
+    public static BrowserLibraries Find(IWebHostEnvironment environment)
     {
-        var files = services.GetRequiredService<IWebHostEnvironment>().WebRootFileProvider;
+        var files = environment.WebRootFileProvider;
         return new(files.GetFileInfo(Editor).Exists && files.GetFileInfo(Runtime).Exists);
     }
 }

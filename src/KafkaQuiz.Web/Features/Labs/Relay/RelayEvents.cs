@@ -3,11 +3,14 @@ using System.Runtime.CompilerServices;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Watching;
+using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 
 /// <summary>What the open page of a relayed session gets besides its tasks.</summary>
-internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServiceProvider services, TimeProvider time)
+internal sealed class RelayEvents(
+    RelayHub hub, RelayBenches benches, Scoped<RelayCodes> codes, Scoped<LabSessions> sessions, IServiceProvider services,
+    TimeProvider time)
 {
     private static readonly TimeSpan StatusInterval = TimeSpan.FromSeconds(1);
 
@@ -88,16 +91,13 @@ internal sealed class RelayEvents(RelayHub hub, RelayBenches benches, IServicePr
 
     private async Task<DateTimeOffset> FindCodeExpiryAsync(LabRun run, CancellationToken cancellationToken)
     {
-        await using var scope = services.CreateAsyncScope();
-        var code = await scope.ServiceProvider.GetRequiredService<RelayCodes>().FindAsync(run.Session.LearnerId, cancellationToken);
+        var code = await codes.RunAsync(async own => await own.FindAsync(run.Session.LearnerId, cancellationToken));
         return code?.ExpiresAt ?? DateTimeOffset.MinValue;
     }
 
     private async Task<LabRun?> ReloadAsync(LabRun run, CancellationToken cancellationToken)
     {
-        // In a scope of its own: a database context that lived as long as the stream would keep what it read.
-        await using var scope = services.CreateAsyncScope();
-        var current = await scope.ServiceProvider.GetRequiredService<LabSessions>().OpenAgainAsync(run, cancellationToken);
+        var current = await sessions.RunAsync(async own => await own.OpenAgainAsync(run, cancellationToken));
         return current is { Cluster: RelayedCluster } ? current : null;
     }
 }

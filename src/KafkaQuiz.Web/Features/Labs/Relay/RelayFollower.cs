@@ -4,6 +4,7 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Watching;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
@@ -14,7 +15,7 @@ namespace KafkaQuiz.Web.Features.Labs.Relay;
 /// they happen, prints the progress in the relay's terminal, and ends a relay that may no longer run.
 /// </summary>
 internal sealed class RelayFollower(
-    IDatabaseReader reader, IDatabaseEngine engine, LabWatches watches, IServiceScopeFactory scopes, TimeProvider time)
+    IDatabaseReader reader, IDatabaseEngine engine, LabWatches watches, Scoped<LabSessions> sessions, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(3);
 
@@ -96,8 +97,7 @@ internal sealed class RelayFollower(
     {
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            var run = await scope.ServiceProvider.GetRequiredService<LabSessions>().OpenAsync(session, CancellationToken.None);
+            var run = await sessions.RunAsync(async own => await own.OpenAsync(session, CancellationToken.None));
             return run?.Lab.Definition.Title.Shown();
         }
         catch (Exception exception) when (engine.FaultOf(exception) is not null)

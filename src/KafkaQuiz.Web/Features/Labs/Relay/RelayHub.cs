@@ -4,12 +4,13 @@ using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Clusters;
+using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Nodes;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 
 /// <summary>The relays that are connected to this node, one for each learner, and the way to those of other nodes.</summary>
-internal sealed class RelayHub(IDatabaseReader reader, IServiceScopeFactory scopes, WebNodes? nodes = null)
+internal sealed class RelayHub(IDatabaseReader reader, Scoped<LabSessions> sessions, WebNodes? nodes = null)
 {
     private readonly ConcurrentDictionary<Guid, RelayConnection> _connections = new();
 
@@ -33,8 +34,7 @@ internal sealed class RelayHub(IDatabaseReader reader, IServiceScopeFactory scop
         if (Find(learner) is not { } relay) return null;
         if (relay.FindTarget(session) is { } target) return new ClusterRoute(target, relay.Link.Policy);
 
-        await using var scope = scopes.CreateAsyncScope();
-        var run = await scope.ServiceProvider.GetRequiredService<LabSessions>().OpenAsync(session, cancellationToken);
+        var run = await sessions.RunAsync(async own => await own.OpenAsync(session, cancellationToken));
         return run is null ? null : new ClusterRoute(relay.Follow(run), relay.Link.Policy);
     }
 

@@ -12,7 +12,7 @@ namespace KafkaQuiz.Web.Features.Labs.Remote;
 /// in URLs and those of exams can be computed. The key is the owner's security stamp: every node can read it, and it outlives the
 /// session's passwords. A name reveals only which brokers are stopped, and opens nothing.
 /// </summary>
-internal sealed class SessionHosts(IServiceScopeFactory scopes)
+internal sealed class SessionHosts(Scoped<KafkaQuizDbContext> databases)
 {
     private const int IdLength = 32;
 
@@ -29,12 +29,10 @@ internal sealed class SessionHosts(IServiceScopeFactory scopes)
         if (host.IndexOf('.', StringComparison.Ordinal) != GatewaySettings.LabelLength) return null;
         if (!Guid.TryParseExact(host.AsSpan(0, IdLength), "N", out var session)) return null;
 
-        await using var scope = scopes.CreateAsyncScope();
-        var database = scope.ServiceProvider.GetRequiredService<KafkaQuizDbContext>();
-        string? stamp = await database.Set<LabSession>()
+        string? stamp = await databases.RunAsync(database => database.Set<LabSession>()
             .Where(row => row.Id == session && row.EndedAt == null)
             .Join(database.Users, row => row.LearnerId, owner => owner.Id, (_, owner) => owner.SecurityStamp)
-            .SingleOrDefaultAsync(cancellationToken);
+            .SingleOrDefaultAsync(cancellationToken));
         if (string.IsNullOrEmpty(stamp)) return null;
 
         // Host names ignore case.

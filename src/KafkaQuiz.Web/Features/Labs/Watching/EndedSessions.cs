@@ -10,13 +10,14 @@ namespace KafkaQuiz.Web.Features.Labs.Watching;
 internal static class EndedSessions
 {
     /// <summary>A refusal would look like a lost connection, so the session's owner is told instead.</summary>
-    public static async Task<IResult> ExplainAsync(IServiceProvider services, Guid learner, Guid id, CancellationToken cancellationToken)
+    public static async Task<IResult> ExplainAsync(
+        KafkaQuizDbContext database, TimeProvider time, Guid learner, Guid id, CancellationToken cancellationToken)
     {
-        bool hasEnded = await services.GetRequiredService<KafkaQuizDbContext>().Set<LabSession>()
+        bool hasEnded = await database.Set<LabSession>()
             .AnyAsync(session => session.Id == id && session.LearnerId == learner && session.EndedAt != null, cancellationToken);
         if (!hasEnded) return TypedResults.NotFound();
 
         SseItem<string>[] events = [new("true", "ended")];
-        return new EventStream(events.ToAsyncEnumerable(), services.GetRequiredService<TimeProvider>());
+        return new EventStream(events.ToAsyncEnumerable(), time);
     }
 }

@@ -1,5 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
+using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;
@@ -35,12 +36,13 @@ internal static class LabLive
 
     private static async Task<IResult> HandleAsync(
         HttpContext http, Guid session, string? from, LabSessions sessions, PlaygroundSessions playgrounds, LabWatches watches,
-        PracticeBenches benches, RelayEvents relay, TimeProvider time, CancellationToken cancellationToken)
+        PracticeBenches benches, RelayEvents relay, PracticeStream practice, Scoped<ReadLiveTasks> tasks, KafkaQuizDbContext database,
+        TimeProvider time, CancellationToken cancellationToken)
     {
         if (http.User.FindUserId() is not { } learner) return TypedResults.NotFound();
         var run = await sessions.FindAsync(learner, session, cancellationToken);
         if (run is null && await playgrounds.FindAsync(learner, session, cancellationToken) is null)
-            return await EndedSessions.ExplainAsync(http.RequestServices, learner, session, cancellationToken);
+            return await EndedSessions.ExplainAsync(database, time, learner, session, cancellationToken);
 
         string? position = http.Request.Headers["Last-Event-ID"].FirstOrDefault() ?? from;
 
@@ -48,7 +50,7 @@ internal static class LabLive
         List<IAsyncEnumerable<SseItem<string>>> streams = [];
         if (run is not null)
         {
-            var ticks = RenderAsync(http.RequestServices, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
+            var ticks = RenderAsync(http.RequestServices, tasks, run, watches.WatchAsync(session, cancellationToken), cancellationToken);
             if (run.Cluster is RelayedCluster)
             {
                 streams = [ticks, .. await relay.OpenAsync(run, position, cancellationToken)];
@@ -73,7 +75,7 @@ internal static class LabLive
         var path = $"{LabPages.Address(run?.Session.LabId ?? LabSession.PlaygroundId)}/sessions/{session}";
         streams.Add(bench.Bench.Incident is { } incident
             ? IncidentPages.ChartsAsync(incident.Simulation, http.RequestServices, cancellationToken)
-            : PracticeStream.PicturesAsync(bench, path, run?.Lab.Definition, http.RequestServices, cancellationToken));
+            : practice.PicturesAsync(bench, path, run?.Lab.Definition, http.RequestServices, cancellationToken));
         if (run?.Lab.Program is not null) streams.Add(ProgramEndpoints.StreamRunAsync(bench, http.RequestServices, cancellationToken));
         streams.Add(PracticeStream.TerminalAsync(bench, position, cancellationToken).Prepend(SuspensionEvent.Running));
         return new EventStream(MergedStreams.ReadAsync(streams, cancellationToken), time);
@@ -87,7 +89,8 @@ internal static class LabLive
     }
 
     private static async IAsyncEnumerable<SseItem<string>> RenderAsync(
-        IServiceProvider services, LabRun run, IAsyncEnumerable<LabVerdict> verdicts, [EnumeratorCancellation] CancellationToken cancellationToken)
+        IServiceProvider services, Scoped<ReadLiveTasks> tasks, LabRun run, IAsyncEnumerable<LabVerdict> verdicts,
+        [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         decimal? best = null;
         await foreach (var latest in verdicts.WithCancellation(cancellationToken))
@@ -96,29 +99,15 @@ internal static class LabLive
             bool isStale = run.Lab.Incident is not null && !run.HasGivenUp && run.Answers.Values.Any(answer => answer.At > latest.TakenAt);
             if (isStale) continue;
 
-            // In a scope of its own: a database context that lived as long as the stream would keep what it read.
-            await using var scope = services.CreateAsyncScope();
-            var kept = await scope.ServiceProvider.GetRequiredService<ListEvaluations>().KeepPointsAsync(
-                run.Session, latest, cancellationToken);
-            var learnerVerdicts = scope.ServiceProvider.GetRequiredService<LearnerVerdicts>();
-            var (shown, verdict) = await learnerVerdicts.ShowAsync(run, kept, cancellationToken);
-
-            // While the points only rise, the history need not be read again.
-            decimal? earlierBest = verdict.Points >= best
-                ? null
-                : await learnerVerdicts.FindEarlierBestAsync(run, verdict, cancellationToken);
-            best = earlierBest ?? (LearnerVerdicts.IsComparable(verdict) ? verdict.Points : null);
-
-            var next = verdict.IsComplete ? await scope.ServiceProvider.GetRequiredService<NextSteps>().AfterAsync(run, cancellationToken) : null;
-            var records = scope.ServiceProvider.GetRequiredService<LabRecords>();
-            bool isPassed = TaskList.WasUndone(verdict) && await records.IsPassedAsync(run, cancellationToken);
+            var view = await tasks.RunAsync(read => read.HandleAsync(run, latest, best, cancellationToken));
+            best = view.EarlierBest ?? (LearnerVerdicts.IsComparable(view.Verdict) ? view.Verdict.Points : null);
             string html = await Fragment.RenderAsync<LiveTasks>(
                 services,
-                (nameof(LiveTasks.Run), shown),
-                (nameof(LiveTasks.Verdict), verdict),
-                (nameof(LiveTasks.Next), next),
-                (nameof(LiveTasks.EarlierBest), earlierBest),
-                (nameof(LiveTasks.IsPassed), isPassed));
+                (nameof(LiveTasks.Run), view.Run),
+                (nameof(LiveTasks.Verdict), view.Verdict),
+                (nameof(LiveTasks.Next), view.Next),
+                (nameof(LiveTasks.EarlierBest), view.EarlierBest),
+                (nameof(LiveTasks.IsPassed), view.IsPassed));
             yield return new SseItem<string>(html, "tasks");
         }
     }

@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Verdicts;
@@ -25,7 +24,7 @@ internal sealed class LabWatch : IDisposable
 
     private readonly Guid _session;
     private readonly string _node;
-    private readonly IServiceScopeFactory _scopes;
+    private readonly WatchServices _services;
     private readonly PracticeBenches _benches;
     private readonly LowPriorityQueue _queue;
     private readonly TimeProvider _time;
@@ -63,10 +62,10 @@ internal sealed class LabWatch : IDisposable
     private bool _isDisposed;
 
     public LabWatch(
-        Guid session, string node, IServiceScopeFactory scopes, PracticeBenches benches, LowPriorityQueue queue, TimeProvider time,
+        Guid session, string node, WatchServices services, PracticeBenches benches, LowPriorityQueue queue, TimeProvider time,
         ILogger log)
     {
-        (_session, _node, _scopes, _benches, _queue, _time, _log) = (session, node, scopes, benches, queue, time, log);
+        (_session, _node, _services, _benches, _queue, _time, _log) = (session, node, services, benches, queue, time, log);
         (_gate, _turns, _pages) = (new CommandGate(time), new WatchTurns(time), new WatchPages(time));
         _lastChange = time.GetUtcNow();
     }
@@ -231,7 +230,7 @@ internal sealed class LabWatch : IDisposable
         LabVerdict? verdict;
         try
         {
-            verdict = await LookAsync(changedAt, cancellationToken);
+            verdict = await _services.Turn.RunAsync(turn => LookAsync(turn, changedAt, cancellationToken));
         }
         catch (Exception fault) when (!cancellationToken.IsCancellationRequested)
         {
@@ -258,7 +257,7 @@ internal sealed class LabWatch : IDisposable
     /// <returns>Whether the watch goes on.</returns>
     private async Task<bool> RecoverAsync(Exception fault, PracticeBench? bench, CancellationToken cancellationToken)
     {
-        var storageFault = FindStorageFault(fault);
+        var storageFault = _services.Engine.FaultOf(fault);
         _stable = null;
         _gate.EndSnapshot(activity: null);
         _turns.End(willRepeat: storageFault is not null);
@@ -269,7 +268,7 @@ internal sealed class LabWatch : IDisposable
         // The database is busy when a whole class opens a lab at once. Ending the watch would make every page connect again.
         bool isBusy = storageFault == StorageFault.Busy;
         if (!isBusy && !_isFailing)
-            _log.LogError(_scopes.Traced(fault), "Grading lab session {Session} failed: {Fault}", _session, fault.Reason());
+            _log.LogError(_services.Engine.Traced(fault), "Grading lab session {Session} failed: {Fault}", _session, fault.Reason());
         _isFailing |= !isBusy;
         if (!isBusy && bench is null) return false;
 
@@ -317,44 +316,37 @@ internal sealed class LabWatch : IDisposable
         cancellationToken.ThrowIfCancellationRequested();
     }
 
-    private StorageFault? FindStorageFault(Exception fault)
-    {
-        using var scope = _scopes.CreateScope();
-        return scope.ServiceProvider.GetRequiredService<IDatabaseEngine>().FaultOf(fault);
-    }
-
     /// <returns>Null if the session has ended, or its practice cluster runs on another node.</returns>
-    private async Task<LabVerdict?> LookAsync(DateTimeOffset? changedAt, CancellationToken cancellationToken)
+    private async Task<LabVerdict?> LookAsync(TurnServices turn, DateTimeOffset? changedAt, CancellationToken cancellationToken)
     {
-        await using var scope = _scopes.CreateAsyncScope();
-        var services = scope.ServiceProvider;
-        var sessions = services.GetRequiredService<LabSessions>();
-        _run = _run is { } known ? await sessions.OpenAgainAsync(known, cancellationToken) : await sessions.OpenAsync(_session, cancellationToken);
+        _run = _run is { } known
+            ? await turn.Sessions.OpenAgainAsync(known, cancellationToken)
+            : await turn.Sessions.OpenAsync(_session, cancellationToken);
         if (_run is not { } run) return null;
 
-        var duty = services.GetRequiredService<WatchDuty>();
+        var duty = _services.Duty;
         if (!_hasPage)
         {
             // The duty tells the staff that the learner has a page open.
             if (run.Session.Watcher == _node) await duty.GiveUpAsync(_session, _node, cancellationToken);
             bool isRunning = run.Cluster.IsHosted && _benches.IsAwake(_session);
-            return isRunning ? await GradeIfChangedAsync(services, run, changedAt, cancellationToken) : null;
+            return isRunning ? await GradeIfChangedAsync(turn, run, changedAt, cancellationToken) : null;
         }
 
         // Pages that listen here connect again, and are led to the node that runs the practice cluster.
         if (run.Cluster.IsHosted && !await TryUseClusterAsync(cancellationToken)) return null;
         _renewAt = duty.NextRenewal(run.Session);
-        if (await IsRelayElsewhereAsync(services.GetRequiredService<RelayHub>(), run, cancellationToken))
+        if (await IsRelayElsewhereAsync(_services.Relays, run, cancellationToken))
         {
             if (run.Session.Watcher == _node) await duty.GiveUpAsync(_session, _node, cancellationToken);
         }
         else if (await duty.TakeAsync(run.Session, _node, cancellationToken) || (run.Cluster.IsHosted && _benches.IsAwake(_session)))
         {
-            return await GradeIfChangedAsync(services, run, changedAt, cancellationToken);
+            return await GradeIfChangedAsync(turn, run, changedAt, cancellationToken);
         }
 
         (_stable, _clusterActivity, _stored) = (null, null, null);
-        var stored = await services.GetRequiredService<ListEvaluations>().LatestVerdictAsync(_session, cancellationToken);
+        var stored = await turn.Evaluations.LatestVerdictAsync(_session, cancellationToken);
         return stored ?? _last ?? new(_time.GetUtcNow(), null, [], 0, run.Lab.Tasks.Sum(task => task.Points));
     }
 
@@ -375,7 +367,7 @@ internal sealed class LabWatch : IDisposable
     }
 
     private async Task<LabVerdict?> GradeIfChangedAsync(
-        IServiceProvider services, LabRun run, DateTimeOffset? changedAt, CancellationToken cancellationToken)
+        TurnServices turn, LabRun run, DateTimeOffset? changedAt, CancellationToken cancellationToken)
     {
         var bench = run.Cluster.IsHosted ? _benches.FindAwake(_session) : null;
         if (IsStillValid(run, bench)) return _last;
@@ -384,15 +376,15 @@ internal sealed class LabWatch : IDisposable
         _stable = null;
         ListenTo(bench);
         if (bench?.TakeNewestStored() is { } newest && newest != _stored) _stored = null;
-        _stored ??= await services.GetRequiredService<ListEvaluations>().ReadStoredAsync(_session, cancellationToken);
+        _stored ??= await turn.Evaluations.ReadStoredAsync(_session, cancellationToken);
         var request = new GradingRequest(LabEvaluationBy.Watch, _stored) { ChangedAt = bench is null ? null : changedAt };
-        var (verdict, evidence) = await services.GetRequiredService<LabGrading>().GradeAsync(run, request, cancellationToken);
+        var (verdict, evidence) = await turn.Grading.GradeAsync(run, request, cancellationToken);
         if (bench is null || verdict is null || evidence is null || _benches.FindAwake(_session) != bench) return verdict;
         if (StableVerdict.FindExpiry(verdict, evidence.ValidFor, run.Answers.Values) is not { } validUntil) return verdict;
         if (_stored.RetryAt is { } retryAt && retryAt < validUntil) validUntil = retryAt;
 
         // What the snapshot itself has stored, such as a finished task, may change what the next one reads.
-        var stored = await services.GetRequiredService<LabSessions>().OpenAgainAsync(run, cancellationToken);
+        var stored = await turn.Sessions.OpenAgainAsync(run, cancellationToken);
         if (stored is not null && StableVerdict.StillHolds(verdict, evidence, run, stored))
             _stable = new StableVerdict(bench, stored.Session.Revision, validUntil);
         _run = stored;
@@ -432,8 +424,7 @@ internal sealed class LabWatch : IDisposable
         if (_renewAt == default) return;
         try
         {
-            await using var scope = _scopes.CreateAsyncScope();
-            await scope.ServiceProvider.GetRequiredService<WatchDuty>().GiveUpAsync(_session, _node, CancellationToken.None);
+            await _services.Duty.GiveUpAsync(_session, _node, CancellationToken.None);
         }
         catch (Exception fault) when (fault is ObjectDisposedException or InvalidOperationException or System.Data.Common.DbException)
         {

@@ -10,7 +10,7 @@ namespace KafkaQuiz.Web.Features.Labs.Watching;
 /// The watches of this node: one for each session whose practice cluster runs here or whose page is open, however many windows show it.
 /// </summary>
 internal sealed class LabWatches(
-    IServiceScopeFactory scopes, PracticeBenches benches, LabQueues queues, TimeProvider time, IHostApplicationLifetime lifetime,
+    WatchServices services, PracticeBenches benches, LabQueues queues, TimeProvider time, IHostApplicationLifetime lifetime,
     ILogger<LabWatches> log) : IHostedService, IBenchGrader, IDisposable
 {
     /// <summary>
@@ -121,8 +121,7 @@ internal sealed class LabWatches(
     {
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            await scope.ServiceProvider.GetRequiredService<LabGrading>().EndWaitsAsync(session, CancellationToken.None);
+            await services.Turn.RunAsync(turn => turn.Grading.EndWaitsAsync(session, CancellationToken.None));
         }
         catch (Exception fault) when (fault is not OutOfMemoryException)
         {
@@ -156,7 +155,7 @@ internal sealed class LabWatches(
             if (_watches.TryGetValue(session, out var present) && tryAttach(present)) return present;
             if (_isStopped || (!benches.IsAwake(session) && !MakeRoomToPoll(mayDisplace))) return null;
 
-            var watch = new LabWatch(session, _node, scopes, benches, queues.Gradings, time, log);
+            var watch = new LabWatch(session, _node, services, benches, queues.Gradings, time, log);
             tryAttach(watch);
             watch.Start();
             _watches[session] = watch;

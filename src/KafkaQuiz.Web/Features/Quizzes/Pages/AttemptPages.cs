@@ -64,8 +64,8 @@ internal static class AttemptPages
     }
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, Guid id, int? q, string? check, SubmitAttempt submit, CurrentCourse course, ProgressReader progress, ReadGains gains, TimeProvider time,
-        CancellationToken cancellationToken)
+        HttpContext http, Guid id, int? q, string? check, SubmitAttempt submit, CurrentCourse course, ProgressReader progress,
+        ReadGains gains, Scoped<FirstStep> firstSteps, TimeProvider time, CancellationToken cancellationToken)
     {
         if (await submit.ReadAsync(http.User.UserId(), id, cancellationToken) is not { } run) return TypedResults.NotFound();
         if (run is { IsSubmitted: true, IsHeldBack: true }) return new RazorComponentResult<HeldResult>(new { Run = run });
@@ -74,10 +74,9 @@ internal static class AttemptPages
         if (run.IsSubmitted)
         {
             var now = await progress.OfAsync(course.Content, run.Attempt.LearnerId, cancellationToken);
-            var steps = http.RequestServices.GetRequiredService<FirstStep>();
-            var first = run.Assigned is null
+            var first = await firstSteps.RunAsync(async steps => run.Assigned is null
                 ? await steps.FindAsync(http.User, now, run.Attempt.Scope, cancellationToken)
-                : await steps.FindClassWorkAsync(http.User, now, cancellationToken);
+                : await steps.FindClassWorkAsync(http.User, now, cancellationToken));
 
             return new RazorComponentResult<AttemptResult>(new
             {

@@ -1,4 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts;
+using KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
 using KafkaQuiz.Web.Features.Authoring.Notes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Host;
@@ -9,7 +10,8 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Pages;
 
 /// <summary>The list of banks, the page of a bank, and its settings.</summary>
-internal sealed class BankPages(BankAccess access, ReadBank read, ManageBank manage, QuestionReports reports, ReadBankNotes notes)
+internal sealed class BankPages(
+    BankAccess access, ReadBank read, ManageBank manage, QuestionReports reports, ReadBankNotes notes, BankClasses classes)
 {
     public static void Map(RouteGroupBuilder banks, RouteGroupBuilder bank)
     {
@@ -97,6 +99,8 @@ internal sealed class BankPages(BankAccess access, ReadBank read, ManageBank man
     {
         var bank = access.Opened(key);
         var colleagues = await manage.ListSharesAsync(bank, cancellationToken);
-        return new RazorComponentResult<BankSettingsPage>(new { Bank = bank, Colleagues = colleagues, Errors = errors }).WithStatus(errors);
+        var users = await classes.ListAsync(bank, cancellationToken);
+        return new RazorComponentResult<BankSettingsPage>(new { Bank = bank, Colleagues = colleagues, Classes = users, Errors = errors })
+            .WithStatus(errors);
     }
 }

@@ -14,7 +14,7 @@ namespace KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
 /// <param name="Name">Its name and term.</param>
 /// <param name="Staff">The names of its instructors and assistants, who can see the assigned questions.</param>
 /// <param name="Access"><c>all</c>, <c>existing</c> if it gets no questions that are added to the bank, or <c>none</c>.</param>
-internal sealed record BankClass(Guid Id, string Name, IReadOnlyList<string> Staff, [Values(typeof(BankClassAccess))] string Access);
+public sealed record BankClass(Guid Id, string Name, IReadOnlyList<string> Staff, [Values(typeof(BankClassAccess))] string Access);
 
 /// <summary>Shows a bank's owner which classes use it, and revokes or restores their access.</summary>
 internal sealed class BankClasses(KafkaQuizDbContext database, ContextReader reader)

@@ -17,7 +17,7 @@ internal static class SharingPages
         bank.MapPost("/owner", TransferAsync).TakeOnce();
 
         var ownerless = site.MapGroup(OwnerlessAddress).RequireAuthorization(AccountPolicies.Administrator);
-        ownerless.MapGet("", IResult () => new RazorComponentResult<OwnerlessBanksPage>());
+        ownerless.MapGet("", ListOwnerlessAsync);
         ownerless.MapPost("/{key}/owner", AssignOwnerAsync).TakeOnce();
     }
 
@@ -37,11 +37,15 @@ internal static class SharingPages
         return errors.Count == 0 ? new SeeOther("/banks") : await pages.RenderSettingsAsync(bank, errors, cancellationToken);
     }
 
+    private static async Task<IResult> ListOwnerlessAsync(TransferBank transfer, CancellationToken cancellationToken) =>
+        new RazorComponentResult<OwnerlessBanksPage>(new { Banks = await transfer.ListOwnerlessAsync(cancellationToken) });
+
     private static async Task<IResult> AssignOwnerAsync(
         string key, IFormCollection form, TransferBank transfer, CancellationToken cancellationToken)
     {
         var errors = await transfer.HandleAsync(key, oldOwner: null, form["owner"], cancellationToken);
         if (errors.Count == 0) return new SeeOther(OwnerlessAddress);
-        return new RazorComponentResult<OwnerlessBanksPage>(new { Errors = errors, RefusedKey = key }).WithStatus(errors);
+        var banks = await transfer.ListOwnerlessAsync(cancellationToken);
+        return new RazorComponentResult<OwnerlessBanksPage>(new { Banks = banks, Errors = errors, RefusedKey = key }).WithStatus(errors);
     }
 }

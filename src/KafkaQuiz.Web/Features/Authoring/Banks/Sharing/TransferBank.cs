@@ -11,7 +11,7 @@ namespace KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
 /// <summary>A bank that assignments still use after its owner's account was deleted.</summary>
 /// <param name="Key">Identifies the bank.</param>
 /// <param name="Name">Its name.</param>
-internal sealed record OwnerlessBank(string Key, string Name);
+public sealed record OwnerlessBank(string Key, string Name);
 
 /// <summary>Gives a bank a new owner. Its owner can do so, and an administrator if it has none.</summary>
 internal sealed class TransferBank(KafkaQuizDbContext database, UserManager<User> users)

@@ -57,19 +57,21 @@ internal static class OwnIncidentPages
     }
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, string lab, string? saved, ManageLabs labs, CurrentCourse course, CancellationToken cancellationToken)
+        HttpContext http, string lab, string? saved, ManageLabs labs, CurrentCourse course, ReadIncidentFormPage page,
+        CancellationToken cancellationToken)
     {
         if (await labs.FindAsync(http.User.UserId(), lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
         if (IncidentDraft.Parse(stored.Yaml) is not { } draft) return new SeeOther(ManageLabs.Address(lab));
 
         // Nothing is wrong yet with a form that was never filled in.
         var errors = draft == IncidentDraft.Empty ? [] : FindErrors(draft, course);
-        return Render(new(stored, draft, errors) { IsSaved = saved is not null }, StatusCodes.Status200OK);
+        var state = new IncidentFormState(stored, draft, errors) { IsSaved = saved is not null };
+        return await page.HandleAsync(http.User.UserId(), state, StatusCodes.Status200OK, cancellationToken);
     }
 
     private static async Task<IResult> ChangeAsync(
         HttpContext http, string lab, IFormCollection form, ManageLabs labs, SaveLab save, TestLab tests, CurrentCourse course,
-        CancellationToken cancellationToken)
+        ReadIncidentFormPage page, CancellationToken cancellationToken)
     {
         var user = http.User.UserId();
         if (await labs.FindAsync(user, lab, cancellationToken) is not { } before) return TypedResults.NotFound();
@@ -101,7 +103,8 @@ internal static class OwnIncidentPages
             // The next save may replace only a text that the author has seen: their own, or one that the page compares with theirs.
             Revision = hasConflict || stored.Yaml == yaml ? stored.Revision : revision,
         };
-        return Render(state, hasConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity);
+        int status = hasConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity;
+        return await page.HandleAsync(user, state, status, cancellationToken);
     }
 
     private static FormErrors FindErrors(IncidentDraft draft, CurrentCourse course)
@@ -110,7 +113,4 @@ internal static class OwnIncidentPages
         foreach (var (key, message) in IncidentDraftRules.FindErrors(draft, course.Content)) errors[key] = message.Shown();
         return errors;
     }
-
-    private static RazorComponentResult<IncidentFormPage> Render(IncidentFormState state, int status) =>
-        new(new { State = state }) { StatusCode = status };
 }

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Exercises;
-using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Pages;
@@ -29,16 +28,17 @@ internal static class ProgramLabEndpoints
         .WithSummary("Save the results that your trial of a programming lab has recorded from its model solution");
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, string lab, string? saved, ManageLabs labs, EditProgramLab edit, CancellationToken cancellationToken)
+        HttpContext http, string lab, string? saved, ManageLabs labs, EditProgramLab edit, ReadProgramLabPage page,
+        CancellationToken cancellationToken)
     {
         if (await labs.FindAsync(http.User.UserId(), lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
         return edit.Read(stored) is { } read
-            ? new RazorComponentResult<ProgramLabPage>(new { Stored = stored, Lab = read, IsSaved = saved is not null })
+            ? await page.HandleAsync(http.User.UserId(), stored, read, cancellationToken, isSaved: saved is not null)
             : new SeeOther(ManageLabs.Address(lab));
     }
 
     private static async Task<IResult> ChangeAsync(
-        HttpContext http, string lab, IFormCollection form, ManageLabs labs, EditProgramLab edit, TestLab tests,
+        HttpContext http, string lab, IFormCollection form, ManageLabs labs, EditProgramLab edit, TestLab tests, ReadProgramLabPage page,
         CancellationToken cancellationToken)
     {
         var user = http.User.UserId();
@@ -48,13 +48,14 @@ internal static class ProgramLabEndpoints
         string action = form["do"].ToString();
         if (action == "keep")
         {
-            if (await edit.KeepModelAsync(user, before, original, cancellationToken) is { } unkept) return Refuse(before, original, unkept);
+            if (await edit.KeepModelAsync(user, before, original, cancellationToken) is { } unkept)
+                return await page.HandleAsync(user, before, original, cancellationToken, refusal: unkept);
             return new SeeOther(EditProgramLab.Address(lab) + (form["step"] == "publish" ? "#publish" : "#model"));
         }
 
         var fields = new ProgramForm(form);
         if (await edit.SaveAsync(before, original, fields, cancellationToken) is { } unsaved)
-            return Refuse(before, original, unsaved, form, fields.Errors);
+            return await page.HandleAsync(user, before, original, cancellationToken, refusal: unsaved, posted: form, errors: fields.Errors);
         if (await labs.FindAsync(user, lab, cancellationToken) is not { } stored || edit.Read(stored) is not { } read)
             return new SeeOther(ManageLabs.Address(lab));
 
@@ -66,7 +67,7 @@ internal static class ProgramLabEndpoints
             "publish" => (await tests.StartAsync(user, lab, stored.Yaml, publish: true, cancellationToken), TestLab.Address(lab)),
             _ => (null, EditProgramLab.Address(lab) + "?saved=1"),
         };
-        return refusal is null ? new SeeOther(next) : Refuse(stored, read, refusal);
+        return refusal is null ? new SeeOther(next) : await page.HandleAsync(user, stored, read, cancellationToken, refusal: refusal);
     }
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> KeepModelAsync(
@@ -78,15 +79,5 @@ internal static class ProgramLabEndpoints
         return await edit.KeepModelAsync(user, stored, read, cancellationToken) is { } refusal
             ? new FormErrors("yaml", string.Join('\n', refusal.Reasons)).ToProblem()
             : TypedResults.NoContent();
-    }
-
-    private static RazorComponentResult Refuse(
-        InstructorLab stored, Lab lab, LabRefusal refusal, IFormCollection? posted = null, FormErrors? errors = null)
-    {
-        RazorComponentResult page =
-            new RazorComponentResult<ProgramLabPage>(
-                new { Stored = stored, Lab = lab, refusal.Reasons, Posted = posted, Errors = errors ?? [] });
-        page.StatusCode = refusal.IsConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity;
-        return page;
     }
 }

@@ -47,6 +47,7 @@ internal static class RecorderPages
         ManageLabs labs,
         SaveLab save,
         TestLab tests,
+        ReadLabTestPage testPage,
         CancellationToken cancellationToken)
     {
         var user = http.User.UserId();
@@ -60,7 +61,7 @@ internal static class RecorderPages
         if (problem is not null && action != "answer") return await RenderAsync(http, lab, recorder, problem, cancellationToken);
 
         if (await labs.FindAsync(user, lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
-        if (action == "answer") return await ReturnToTestAsync(user, stored, form, problem, tests, cancellationToken);
+        if (action == "answer") return await ReturnToTestAsync(user, stored, form, problem, tests, testPage, cancellationToken);
         var refusal = action switch
         {
             "try" => await save.TryAsync(user, lab, stored.Yaml, cancellationToken),
@@ -81,12 +82,13 @@ internal static class RecorderPages
 
     /// <summary>The answers about other right ways come from the test's page. If they changed a check, the lab is tested again.</summary>
     private static async Task<IResult> ReturnToTestAsync(
-        Guid user, InstructorLab stored, IFormCollection form, string? problem, TestLab tests, CancellationToken cancellationToken)
+        Guid user, InstructorLab stored, IFormCollection form, string? problem, TestLab tests, ReadLabTestPage testPage,
+        CancellationToken cancellationToken)
     {
         var refusal = problem is null ? null : new LabRefusal([problem]);
         if (refusal is null && OtherWayFields.Read(form).Count > 0 && StoredTest.Find(stored) is null)
             refusal = await tests.StartAsync(user, stored.Id, stored.Yaml, publish: false, cancellationToken);
-        return LabTestPages.Respond(stored, form, refusal);
+        return await testPage.RespondAsync(user, stored, form, refusal, cancellationToken);
     }
 
     private static bool IsQuiet(HttpContext http) => http.Request.Headers.ContainsKey("X-Quiet");

@@ -95,7 +95,7 @@ internal static class RecordingApi
 
         var http = call.HttpContext;
         string lab = JsonNode.Parse(kept.Body)!["id"]!.GetValue<string>();
-        return await ReadAsync(http, lab, http.RequestServices.GetRequiredService<RecordLab>(), http.RequestAborted);
+        return await ReadAsync(http, lab, call.Arguments.OfType<RecordLab>().Single(), http.RequestAborted);
     }
 
     private static async Task<Results<Ok<RecordingJson>, NotFound, ValidationProblem>> ReadAsync(

@@ -3,6 +3,7 @@ using KafkaQuiz.Authoring.Mistakes;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Web.Platform.Host;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
@@ -19,7 +20,8 @@ internal sealed record LabTestJob(LabDefinition Lab, string Yaml, StoredTest Sto
 /// Runs tests in the background, and writes their progress into the lab's row. A job stops when it finds that the row no longer holds
 /// what it wrote last: the test was cancelled or replaced, or the lab was edited or deleted.
 /// </summary>
-internal sealed class LabTestJobs(SolutionChecks checks, IServiceScopeFactory scopes, TimeProvider time, ILogger<LabTestJobs> log)
+internal sealed class LabTestJobs(
+    SolutionChecks checks, Scoped<KafkaQuizDbContext> databases, Scoped<TestLab> tests, TimeProvider time, ILogger<LabTestJobs> log)
     : IHostedService
 {
     private static readonly TimeSpan progressInterval = TimeSpan.FromSeconds(1);
@@ -53,8 +55,7 @@ internal sealed class LabTestJobs(SolutionChecks checks, IServiceScopeFactory sc
     {
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            await TestAndStoreAsync(job, scope.ServiceProvider, stop.Token);
+            await databases.RunAsync(database => TestAndStoreAsync(job, database, stop.Token));
         }
         catch (Exception error)
         {
@@ -66,9 +67,9 @@ internal sealed class LabTestJobs(SolutionChecks checks, IServiceScopeFactory sc
         }
     }
 
-    private async Task TestAndStoreAsync(LabTestJob job, IServiceProvider services, CancellationToken cancellationToken)
+    private async Task TestAndStoreAsync(LabTestJob job, KafkaQuizDbContext database, CancellationToken cancellationToken)
     {
-        var labs = services.GetRequiredService<KafkaQuizDbContext>().Set<InstructorLab>();
+        var labs = database.Set<InstructorLab>();
         var progress = job.Stored;
         string written = progress.ToJson();
         var options = job.Options with { OnProgress = (finished, total) => progress = progress with { Finished = finished, Total = total } };
@@ -83,7 +84,7 @@ internal sealed class LabTestJobs(SolutionChecks checks, IServiceScopeFactory sc
         // Publishing comes first, so that whoever sees the report also sees the new version.
         var report = await test;
         if (job.Publishes && !TestLab.NeedsReview(report))
-            await services.GetRequiredService<TestLab>().PublishTestedAsync(job.Lab, job.Yaml, report, cancellationToken);
+            await tests.RunAsync(tested => tested.PublishTestedAsync(job.Lab, job.Yaml, report, cancellationToken));
         await TryStoreAsync(progress with { Report = report });
 
         async Task<bool> TryStoreAsync(StoredTest state)

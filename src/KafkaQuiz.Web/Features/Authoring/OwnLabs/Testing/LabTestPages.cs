@@ -1,9 +1,6 @@
-using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 
@@ -18,14 +15,14 @@ internal static class LabTestPages
     }
 
     private static async Task<IResult> ShowAsync(
-        HttpContext http, string lab, ManageLabs labs, ReadOwnRun ownRun, CancellationToken cancellationToken) =>
+        HttpContext http, string lab, ManageLabs labs, ReadLabTestPage page, CancellationToken cancellationToken) =>
         await labs.FindAsync(http.User.UserId(), lab, cancellationToken) is { } stored
-            ? new RazorComponentResult<LabTestPage>(
-                new { Lab = stored, HasOwnRun = await ownRun.HandleAsync(http.User.UserId(), stored, cancellationToken) })
+            ? await page.HandleAsync(http.User.UserId(), stored, cancellationToken)
             : TypedResults.NotFound();
 
     private static async Task<IResult> RunAsync(
-        HttpContext http, string lab, IFormCollection form, ManageLabs labs, TestLab tests, CancellationToken cancellationToken)
+        HttpContext http, string lab, IFormCollection form, ManageLabs labs, TestLab tests, ReadLabTestPage page,
+        CancellationToken cancellationToken)
     {
         var user = http.User.UserId();
         if (await labs.FindAsync(user, lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
@@ -42,7 +39,7 @@ internal static class LabTestPages
             "own-work" => await tests.TakeOwnWorkMarkingAsync(user, stored, cancellationToken),
             _ => null,
         };
-        return Respond(stored, form, refusal);
+        return await page.RespondAsync(user, stored, form, refusal, cancellationToken);
     }
 
     private static async Task<IResult> ResolveAsync(
@@ -52,6 +49,7 @@ internal static class LabTestPages
         IFormCollection form,
         ManageLabs labs,
         ResolveMistake resolve,
+        ReadLabTestPage page,
         CancellationToken cancellationToken)
     {
         var user = http.User.UserId();
@@ -59,20 +57,9 @@ internal static class LabTestPages
 
         var resolution =
             new MistakeResolution(form["do"], form["hint"], form["hintEn"], ReadBound(form["atLeast"]), ReadBound(form["atMost"]));
-        return Respond(stored, form, await resolve.HandleAsync(user, stored, mistake, resolution, cancellationToken));
+        var refusal = await resolve.HandleAsync(user, stored, mistake, resolution, cancellationToken);
+        return await page.RespondAsync(user, stored, form, refusal, cancellationToken);
     }
 
     private static long? ReadBound(string? text) => string.IsNullOrWhiteSpace(text) ? null : RecorderForm.ReadLong(text);
-
-    public static IResult Respond(InstructorLab lab, IFormCollection form, LabRefusal? refusal)
-    {
-        string back = form["back"].ToString();
-        if (refusal is null) return new SeeOther(LocalUrl.IsLocal(back) ? back : TestLab.Address(lab.Id));
-
-        string unsavedHint = $"{form["hint"]}\n{form["hintEn"]}".Trim();
-        return new RazorComponentResult<LabTestPage>(new { Lab = lab, refusal.Reasons, UnsavedHint = unsavedHint })
-        {
-            StatusCode = refusal.IsConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity,
-        };
-    }
 }

@@ -27,7 +27,7 @@ internal static class CompletionSetup
 {
     public static void AddCompletion(this IServiceCollection services)
     {
-        services.AddScoped<JudgeClass>().AddScoped<RecordClassCompletions>().AddScoped<WorkHistories>();
+        services.AddScoped<JudgeClass>().AddScoped<FindRuleGaps>().AddScoped<RecordClassCompletions>().AddScoped<WorkHistories>();
         services.AddScoped<DecideCompletions>();
         services.AddScoped<SetClassRule>().AddScoped<SetEarlierWork>().AddScoped<SetRequiredExams>();
         services.AddScoped<MoveDeadline>().AddScoped<PendingApprovals>();

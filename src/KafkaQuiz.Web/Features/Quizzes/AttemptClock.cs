@@ -52,7 +52,7 @@ internal sealed class AttemptClock(IDatabaseReader database, RequestBacklog back
     {
         var found = await database.ReadLatestAsync(state => ClassLookups.FindAssignedAsync(state, learner, attempt), cancellationToken);
         if (found is not var (assignment, member)) return null;
-        return new FollowedClock(assignment, member, async (_, cancel) => await HandleAsync(learner, attempt, cancel));
+        return new FollowedClock(assignment, member, async cancel => await HandleAsync(learner, attempt, cancel));
     }
 
     private async ValueTask<AttemptTime?> ReadAsync(IReadTransaction state, Guid learner, Guid attempt, DateTimeOffset now)

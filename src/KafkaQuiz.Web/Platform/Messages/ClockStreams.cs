@@ -13,9 +13,10 @@ namespace KafkaQuiz.Web.Platform.Messages;
 /// <param name="Assignment">Id of the assignment.</param>
 /// <param name="Member">Id of the member.</param>
 /// <param name="ReadAsync">
-/// Reads what the clock's polling route returns, with the services of a short-lived scope. Null ends the stream.
+/// Reads what the clock's polling route returns. Null ends the stream. It must not use the request's database context, which it would keep
+/// for the whole exam.
 /// </param>
-internal sealed record FollowedClock(Guid Assignment, Guid Member, Func<IServiceProvider, CancellationToken, Task<object?>> ReadAsync)
+internal sealed record FollowedClock(Guid Assignment, Guid Member, Func<CancellationToken, Task<object?>> ReadAsync)
 {
     /// <summary>Called on connecting, and then at least every <see cref="ClockStreams.Heartbeat"/> while the page is open.</summary>
     public Action? OnConnected { get; init; }
@@ -26,8 +27,8 @@ internal sealed record FollowedClock(Guid Assignment, Guid Member, Func<IService
 /// stream does not touch the database, and a <c>now</c> event with the server's time shows the page that its connection works.
 /// </summary>
 internal sealed class ClockStreams(
-    ClockWatch watch, SessionCookie sessions, IServiceScopeFactory scopes, IOptions<JsonOptions> json, TimeProvider time,
-    IHostApplicationLifetime lifetime) : IDisposable
+    ClockWatch watch, SessionCookie sessions, IOptions<JsonOptions> json, TimeProvider time, IHostApplicationLifetime lifetime)
+    : IDisposable
 {
     public static readonly TimeSpan Heartbeat = TimeSpan.FromSeconds(30);
 
@@ -74,10 +75,7 @@ internal sealed class ClockStreams(
         try
         {
             if (signedIn is not null && !await sessions.IsValidAsync(signedIn, cancellationToken)) return null;
-
-            // Not the request's scope, which would keep its database context for the whole exam.
-            await using var scope = scopes.CreateAsyncScope();
-            return await clock.ReadAsync(scope.ServiceProvider, cancellationToken);
+            return await clock.ReadAsync(cancellationToken);
         }
         finally
         {

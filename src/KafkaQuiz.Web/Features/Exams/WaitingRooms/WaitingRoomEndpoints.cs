@@ -93,7 +93,7 @@ internal static class WaitingRoomEndpoints
 
         var member = work.Seat.Member!.Id;
         var clock = new FollowedClock(
-            assignment, member, (_, cancel) => rooms.RunAsync(again => ReadTimeAsync(again, user, id, assignment, cancel)))
+            assignment, member, cancel => rooms.RunAsync(again => ReadTimeAsync(again, user, id, assignment, cancel)))
         {
             OnConnected = () => presence.Renew(assignment, member),
         };

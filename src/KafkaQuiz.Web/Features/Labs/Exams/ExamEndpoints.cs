@@ -81,7 +81,7 @@ internal static class ExamEndpoints
         if (await exams.FindAsync(learner, session, cancellationToken) is not { } exam) return TypedResults.NotFound();
         var clock = new FollowedClock(
             exam.AssignmentId, exam.MemberId,
-            async (_, cancel) => await times.RunAsync(read => read.HandleAsync(learner, session, cancel)));
+            async cancel => await times.RunAsync(read => read.HandleAsync(learner, session, cancel)));
         return streams.Open(http.User, clock);
     }
 

@@ -13,7 +13,8 @@ namespace KafkaQuiz.Web.Features.Teaching.Learners;
 
 /// <summary>The Learners tab and each learner's page: status, grades and roster details in one place.</summary>
 internal sealed class LearnerPages(
-    ClassMembers members, Gradebook gradebook, ClassCompletionReport report, ReadFinalGrades finalGrades, MoveDeadline deadlines)
+    ClassMembers members, Gradebook gradebook, ClassCompletionReport report, ReadFinalGrades finalGrades, MoveDeadline deadlines,
+    FindRuleGaps gaps)
 {
     public static void Map(IEndpointRouteBuilder site)
     {
@@ -87,10 +88,12 @@ internal sealed class LearnerPages(
             completion = completion with { Rows = [.. completion.Rows.Where(row => listed.Contains(row.Entry.Member.Id))] };
         }
 
+        bool showsPace = filter.ShowsPace && completion is { Pace: not null } and not { HasNone: true, Completed: 0 };
         return new RazorComponentResult<GradebookPage>(new
         {
             Table = grades,
             Completion = completion,
+            Gaps = showsPace ? null : await gaps.HandleAsync(completion, cancellationToken),
             People = people,
             confirmation.Imported,
             confirmation.Invited,

@@ -89,6 +89,7 @@ internal sealed class SiteHost(SiteConfiguration configuration, string data, Sit
             services.AddSingleton<IMailTransport>(provider => new CopiedMail(new MailFolder(provider.GetRequiredService<Settings>(), Time), this));
             foreach (var configure in configuration.Services) configure(services);
             Reset?.Register(services);
+            services.AddHostedService<JoinedStops>();
         });
     }
 

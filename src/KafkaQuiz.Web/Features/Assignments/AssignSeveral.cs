@@ -12,7 +12,7 @@ internal sealed class AssignSeveral(ClassAccess access, EditAssignment edit, Lon
     public async Task<ClassAnswer<List<Assignment>>> HandleAsync(
         ClaimsPrincipal user, Guid classId, IReadOnlyList<AssignmentForm> forms, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         if (forms.Where(form => !string.IsNullOrWhiteSpace(form.Title)).CountBy(form => form.Title!).Any(title => title.Value > 1))
         {
             return new FormErrors("title", T(
@@ -29,7 +29,7 @@ internal sealed class AssignSeveral(ClassAccess access, EditAssignment edit, Lon
             foreach (var form in forms)
             {
                 var answer = await edit.HandleAsync(user, classId, null, form, cancellationToken);
-                if (answer.Value is not { } assignment) return new(null, answer.Errors);
+                if (answer is not Assignment assignment) return answer.ToRefusal<List<Assignment>>();
                 created.Add(assignment);
             }
 

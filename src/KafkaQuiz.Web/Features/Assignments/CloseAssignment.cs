@@ -19,9 +19,9 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
     /// <returns>How many were handed in.</returns>
     public async Task<ClassAnswer<int>> HandInAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, IReadOnlyCollection<Guid> members, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         var stored = database.Set<Assignment>().AsNoTracking().Where(row => row.Id == assignmentId && row.ClassId == classId);
-        if (!await stored.AnyAsync(cancellationToken)) return default;
+        if (!await stored.AnyAsync(cancellationToken)) return new Missing();
         var submitted = await SubmitQuizzesAsync(assignmentId, [.. members.Distinct()], cancellationToken);
         return await database.InOneTransactionAsync(
             async () =>
@@ -43,12 +43,12 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
     /// <returns>How many attempts were running.</returns>
     public async Task<ClassAnswer<int>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         var closed = await database.InOneTransactionAsync<ClassAnswer<int>>(
             async () =>
             {
                 var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken);
-                if (assignment is null) return default;
+                if (assignment is null) return new Missing();
                 // Of offline work nothing is missing because it closed: whoever has no grade yet would get 0.
                 if (assignment.Kind == AssignmentKind.Offline) return 0;
                 var statements = new ContextStatements(database);
@@ -74,7 +74,7 @@ internal sealed class CloseAssignment(ClassAccess access, KafkaQuizDbContext dat
                 return running.Count;
             },
             cancellationToken);
-        if (closed is { IsDone: true, Value: > 0 }) await overdue.SubmitAsync(cancellationToken);
+        if (closed is int and > 0) await overdue.SubmitAsync(cancellationToken);
         return closed;
     }
 

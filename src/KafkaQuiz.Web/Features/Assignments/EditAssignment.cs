@@ -42,7 +42,7 @@ internal sealed class EditAssignment(
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<Assignment>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid? id, AssignmentForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<Assignment>>(
             async () =>
             {
@@ -51,7 +51,7 @@ internal sealed class EditAssignment(
                     ? await NewAsync(classId, cancellationToken)
                     : await database.Set<Assignment>().AsNoTracking()
                         .SingleOrDefaultAsync(one => one.Id == id && one.ClassId == classId, cancellationToken);
-                if (assignment is null) return default;
+                if (assignment is null) return new Missing();
                 var classroom = await database.ReadClassroomAsync(classId, cancellationToken);
                 if (GradeLock.Check(classroom) is { } locked) return locked;
                 var oldClosingTime = assignment.ClosesAt;
@@ -101,9 +101,9 @@ internal sealed class EditAssignment(
     /// <summary>Deletes an assignment that nobody has begun. Of one with work in it the weight can be set to 0.</summary>
     public async Task<ClassAnswer<Assignment>> DeleteAsync(ClaimsPrincipal user, Guid classId, Guid id, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id && one.ClassId == classId, cancellationToken);
-        if (assignment is null) return default;
+        if (assignment is null) return new Missing();
         if (await database.CheckGradeLockAsync(classId, cancellationToken) is { } locked) return locked;
         if (await guard.FindObjectionAsync(assignment, cancellationToken) is { } objection) return new FormErrors("", objection);
 

@@ -27,14 +27,14 @@ internal sealed class ReopenAttempt(ClassAccess access, KafkaQuizDbContext datab
     /// <returns>The attempt, which runs then.</returns>
     public async Task<ClassAnswer<AssignedAttempt>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid attempt, ReopenForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<AssignedAttempt>>(
             async () =>
             {
                 var assigned = await database.Set<AssignedAttempt>().AsNoTracking().SingleOrDefaultAsync(one => one.AttemptId == attempt, cancellationToken);
-                if (assigned is null) return default;
+                if (assigned is null) return new Missing();
                 var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assigned.AssignmentId && one.ClassId == classId, cancellationToken);
-                if (assignment is null) return default;
+                if (assignment is null) return new Missing();
                 // The button was pressed twice.
                 if (assigned.HandedInAt is not { } handedIn) return assigned;
                 var now = time.GetUtcNow();

@@ -45,18 +45,18 @@ internal sealed class StartAssignment(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid attempt, string? accessCode, IPAddress? address,
         CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Work, cancellationToken) is not { Member: { } member } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Work, cancellationToken) is not { Member: { } member } seat) return new Missing();
         var (assignment, standing) = await reader.ReadAsync(
             state => state.BatchAsync(
                 () => ClassLookups.FindAssignmentAsync(state, classId, assignmentId),
                 () => ClassLookups.FindStandingAsync(state, assignmentId, member.Id)),
             cancellationToken);
-        if (assignment is null) return default;
+        if (assignment is null) return new Missing();
         bool hasWork = !assignment.IsFor(member) && await HasStartedAsync(assignment, member, standing, cancellationToken);
         if (!seat.Sees(assignment, hasWork))
         {
             if (!assignment.IsDraft && await members.AwaitsApprovalAsync(member, cancellationToken)) return PendingClaims.AudienceRefusal;
-            return default;
+            return new Missing();
         }
 
         if (!assignment.HasAttempts() && Elsewhere(assignment) is { } elsewhere) return elsewhere;

@@ -20,8 +20,8 @@ internal sealed class TryAssignment(ClassAccess access, AssignedWorks works, Sta
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<BegunWork>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid attempt, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
-        if (await works.FindAsync(seat, assignmentId, cancellationToken) is not { } assignment) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
+        if (await works.FindAsync(seat, assignmentId, cancellationToken) is not { } assignment) return new Missing();
         if (StartAssignment.Elsewhere(assignment) is { } elsewhere) return elsewhere;
         if (await keys.WithholdsBankOfAsync(user, QuizPlan.Read(assignment.Questions), cancellationToken))
             return new FormErrors("", ExamineeKeys.Refusal);

@@ -17,7 +17,7 @@ internal sealed class ChangeClass(
     /// <summary>Its name, term and time zone, and how totals are made. Assignments keep the moments that they have.</summary>
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, Guid id, ClassForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
         // A field that a program leaves out stays as it is.
         var whole = form with { Name = form.Name ?? classroom.Name, Term = form.Term ?? classroom.Term, TimeZone = form.TimeZone ?? classroom.TimeZone };
         if (form.DropLowest is { } drop && drop != classroom.DropLowest && GradeLock.Check(classroom) is { } locked) return locked;
@@ -45,7 +45,7 @@ internal sealed class ChangeClass(
     /// <summary>Archives the class, or takes it up again.</summary>
     public async Task<ClassAnswer<Classroom>> ArchiveAsync(ClaimsPrincipal user, Guid id, bool archived, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
         if (archived == classroom.ArchivedAt is not null) return classroom;
         classroom.ArchivedAt = archived ? time.GetUtcNow() : null;
         return await database.InOneTransactionAsync<ClassAnswer<Classroom>>(
@@ -63,7 +63,7 @@ internal sealed class ChangeClass(
     /// <summary>Gives the class a new join code, with which the old one ends; or none, which closes joining.</summary>
     public async Task<ClassAnswer<Classroom>> ChangeCodeAsync(ClaimsPrincipal user, Guid id, bool open, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
         classroom.JoinCode = open ? JoinCodes.Create() : null;
         await Row(id).ExecuteUpdateAsync(set => set.SetProperty(one => one.JoinCode, classroom.JoinCode), cancellationToken);
         return classroom;

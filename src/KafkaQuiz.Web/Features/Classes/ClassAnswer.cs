@@ -2,21 +2,31 @@ using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes;
 
-/// <summary>What came of a use case: its result, or what is wrong with the form. Neither, its default, where there is no such thing for whoever asks.</summary>
-internal readonly record struct ClassAnswer<T>(T? Value, FormErrors? Errors)
+/// <summary>What came of a use case: its result, what is wrong with the form, or that its subject is missing.</summary>
+internal readonly union ClassAnswer<T>(T, FormErrors, Missing)
+    where T : notnull
 {
-    /// <summary>Whether there is a result; of a number <see cref="Value"/> alone does not tell.</summary>
-    public bool IsDone { get; private init; }
+    public bool IsDone => Value is T;
 
-    public static implicit operator ClassAnswer<T>(T value) => new(value, null) { IsDone = true };
+    public FormErrors? Errors => Value as FormErrors;
 
-    public static implicit operator ClassAnswer<T>(FormErrors errors) => new(default, errors);
+    /// <summary>An answer without a result, as that of the use case that asked.</summary>
+    public ClassAnswer<TOther> ToRefusal<TOther>()
+        where TOther : notnull => this is FormErrors errors ? errors : new Missing();
 
     /// <summary>The same for a client of the API.</summary>
-    public Results<Ok<TJson>, NotFound, ValidationProblem> ToApi<TJson>(Func<T, TJson> json) =>
-        IsDone ? TypedResults.Ok(json(Value!)) : Errors is not null ? Errors.ToProblem() : TypedResults.NotFound();
+    public Results<Ok<TJson>, NotFound, ValidationProblem> ToApi<TJson>(Func<T, TJson> json) => this switch
+    {
+        FormErrors errors => errors.ToProblem(),
+        Missing => TypedResults.NotFound(),
+        T result => TypedResults.Ok(json(result)),
+    };
 
     /// <summary>The same where there is nothing to tell.</summary>
-    public Results<NoContent, NotFound, ValidationProblem> ToApi() =>
-        IsDone ? TypedResults.NoContent() : Errors is not null ? Errors.ToProblem() : TypedResults.NotFound();
+    public Results<NoContent, NotFound, ValidationProblem> ToApi() => this switch
+    {
+        FormErrors errors => errors.ToProblem(),
+        Missing => TypedResults.NotFound(),
+        T => TypedResults.NoContent(),
+    };
 }

@@ -9,8 +9,8 @@ internal static class ClassTransaction
 
     /// <summary>Runs several use cases in one transaction, and undoes all of them unless the result is a success.</summary>
     public static Task<ClassAnswer<T>> AllOrNothingAsync<T>(
-        this KafkaQuizDbContext database, Func<Task<ClassAnswer<T>>> work, CancellationToken cancellationToken) =>
-        database.InOneTransactionAsync(
+        this KafkaQuizDbContext database, Func<Task<ClassAnswer<T>>> work, CancellationToken cancellationToken)
+        where T : notnull => database.InOneTransactionAsync(
             async () =>
             {
                 // The transaction may be that of an idempotent request, which commits after a refusal too.

@@ -43,7 +43,7 @@ internal sealed class CopyClass(ClassAccess access, KafkaQuizDbContext database,
 
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, Guid classId, CopyForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var copy }) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var copy }) return new Missing();
         var assignments = await AssignmentsAsync(classId, cancellationToken);
         var first = FirstDay(copy, assignments);
         var errors = new ClassForm(form.Name ?? copy.Name, form.Term ?? copy.Term, copy.TimeZone).Fill(copy);

@@ -12,7 +12,7 @@ internal sealed class CreateClass(KafkaQuizDbContext database, WithheldAccess wi
 {
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, ClassForm form, CancellationToken cancellationToken)
     {
-        if (!withheld.Allows(user, CurrentUser.IsInstructor)) return default;
+        if (!withheld.Allows(user, CurrentUser.IsInstructor)) return new Missing();
         var now = time.GetUtcNow();
         var classroom = new Classroom { Id = Guid.CreateVersion7(now), JoinCode = JoinCodes.Create(), CreatedAt = now, RemindsOfDue = true };
         classroom.NeedsAssignedQuizzes = true;

@@ -75,14 +75,14 @@ internal sealed class DecideGrade(ClassAccess access, KafkaQuizDbContext databas
     public async Task<ClassAnswer<AssignmentStanding>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid memberId, DecisionForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<AssignmentStanding>>(
             async () =>
             {
                 // Read here: somebody may just have closed it, and its times decide below when attempts end.
                 var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken);
                 var member = await database.Set<ClassMember>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == memberId && one.ClassId == classId, cancellationToken);
-                if (assignment is null || member is null) return default;
+                if (assignment is null || member is null) return new Missing();
                 if (assignment.IsDraft) return new FormErrors("", AssignmentTexts.NoGrades);
                 // Nobody is there whom a decision would concern, and what the result follows from is gone.
                 if (member.ErasedAt is not null) return ChangeMember.Erased();

@@ -60,7 +60,7 @@ internal sealed class EnterGrades(
     public async Task<ClassAnswer<int>> HandleAsync(
         ClaimsPrincipal user, Guid classId, GradeCellsForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         var distinct = form.Cells?.Where(cell => cell is { IsEmpty: false }).DistinctBy(cell => (cell.Assignment, cell.Member)).ToList();
         if (distinct is null || distinct.Count != form.Cells!.Count)
         {

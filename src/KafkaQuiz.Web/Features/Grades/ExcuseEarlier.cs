@@ -25,12 +25,12 @@ internal sealed class ExcuseEarlier(ClassAccess access, KafkaQuizDbContext datab
     /// <returns>From how many assignments.</returns>
     public async Task<ClassAnswer<int>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid memberId, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<int>>(
             async () =>
             {
                 var member = await database.Set<ClassMember>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == memberId && one.ClassId == classId, cancellationToken);
-                if (member is null) return default;
+                if (member is null) return new Missing();
                 if (member.ErasedAt is not null) return ChangeMember.Erased();
                 var closed = await database.Published().AsNoTracking().Where(one => one.ClassId == classId && one.ClosesAt <= member.AddedAt).ToListAsync(cancellationToken);
                 var edit = new ResultEdit(GradeChangeKind.JoinedLate, user.UserId(), StandardReasons.JoinedLate, time.GetUtcNow());

@@ -46,7 +46,7 @@ internal static class GradeEntryEndpoints
         }
 
         var answer = await enter.HandleAsync(http.User, id, new(cells, form["why"]), cancellationToken);
-        if (answer.IsDone) return new SeeOther(Address(id) + http.Request.QueryString.Add("saved", $"{answer.Value}"));
+        if (answer is int saved) return new SeeOther(Address(id) + http.Request.QueryString.Add("saved", $"{saved}"));
         return await RenderAsync(http, id, gradebook, typed, answer.Errors ?? [], cancellationToken);
     }
 

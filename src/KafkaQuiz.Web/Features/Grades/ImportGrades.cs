@@ -143,7 +143,7 @@ internal sealed class ImportGrades(ClassAccess access, KafkaQuizDbContext databa
     public async Task<ClassAnswer<ImportedGrades>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, GradesForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync(() => ImportAsync(user.UserId(), classId, assignmentId, form, cancellationToken), cancellationToken);
     }
 
@@ -158,7 +158,7 @@ internal sealed class ImportGrades(ClassAccess access, KafkaQuizDbContext databa
         Guid by, Guid classId, Guid assignmentId, GradesForm form, CancellationToken cancellationToken)
     {
         var stored = database.Set<Assignment>().Where(assignment => assignment.Id == assignmentId && assignment.ClassId == classId);
-        if (await stored.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } assignment) return default;
+        if (await stored.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } assignment) return new Missing();
         if (assignment.IsDraft) return new FormErrors("", AssignmentTexts.NoGrades);
         var learners = await database.EnrolledLearners()
             .Where(member => member.ClassId == classId && member.ErasedAt == null)

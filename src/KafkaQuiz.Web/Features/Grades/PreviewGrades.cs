@@ -34,10 +34,10 @@ internal sealed class PreviewGrades(
     public async Task<ClassAnswer<GradesPreview>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Stream content, GradeFileChoice choice, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         var assignment = await database.Set<Assignment>().AsNoTracking()
             .SingleOrDefaultAsync(row => row.Id == assignmentId && row.ClassId == classId, cancellationToken);
-        if (assignment is null) return default;
+        if (assignment is null) return new Missing();
         if (assignment.IsDraft) return new FormErrors("", AssignmentTexts.NoGrades);
         if (seat.Class.GradesLocked)
         {

@@ -34,9 +34,9 @@ internal sealed class OfferPractice(ClassAccess access, AssignedWorks works, Kaf
     public async Task<ClassAnswer<bool>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid? attemptId, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.See, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.See, cancellationToken) is not { } seat) return new Missing();
         var assigned = await works.OfLearnerAsync([seat], cancellationToken);
-        if (assigned.FirstOrDefault(work => work.Assignment.Id == assignmentId) is not { } own) return default;
+        if (assigned.FirstOrDefault(work => work.Assignment.Id == assignmentId) is not { } own) return new Missing();
 
         if (attemptId is { } id)
         {

@@ -24,7 +24,7 @@ internal static class PracticeOfferEndpoints
         var answer = await offer.HandleAsync(http.User, id, assignment, form.ContainsKey("withdraw") ? null : attempt, cancellationToken);
 
         // Only an outdated page sends an offer that is refused. The new page says that the attempt does not count, and offers nothing.
-        if (!answer.IsDone && answer.Errors is null) return TypedResults.NotFound();
+        if (answer is Missing) return TypedResults.NotFound();
         string lab = form["lab"].ToString();
         return new SeeOther(lab.Length > 0 ? LabPages.Address(Uri.EscapeDataString(lab)) : $"/attempts/{attempt}");
     }

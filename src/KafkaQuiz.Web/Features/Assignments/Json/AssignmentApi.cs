@@ -544,7 +544,7 @@ internal static class AssignmentApi
         var attempt = body?.Attempt ?? SentId.ForNew(http) ?? Guid.CreateVersion7(time.GetUtcNow());
         var answer = await start.HandleAsync(
             http.User, id, assignment, attempt, body?.AccessCode, http.Connection.RemoteIpAddress, cancellationToken);
-        if (answer.Value?.Attempt is { } running) await devices.RecordAsync(http, running);
+        if (answer is BegunWork { Attempt: { } running }) await devices.RecordAsync(http, running);
         return answer.ToApi(begun => new BegunJson(begun.Attempt, begun.Lab));
     }
 

@@ -33,7 +33,7 @@ internal sealed class ReadAssignment(ClassAccess access, AssignedWorks works, Ka
     public async Task<Results<Ok<AssignmentJson>, NotFound, ValidationProblem>> ToApiAsync(
         ClassAnswer<Assignment> answer, CancellationToken cancellationToken)
     {
-        var classroom = answer.Value is { } saved
+        var classroom = answer is Assignment saved
             ? await database.Set<Classroom>().AsNoTracking().SingleAsync(row => row.Id == saved.ClassId, cancellationToken)
             : null;
         return answer.ToApi(assignment => AssignmentJson.Of(assignment, course.Content, classroom!));

@@ -131,18 +131,18 @@ internal static class AssignmentPages
         if (ticked.Count > 1)
         {
             var answer = await several.HandleAsync(http.User, id, ticked, cancellationToken);
-            if (answer.Value?.FindAll(saved => IsOverdue(saved, time.GetUtcNow())) is [_, ..] overdue) return WarnOfOverdue(overdue);
+            if (answer is not List<Assignment> created) return await page.OfNewAsync(http, id, typed, answer.Errors ?? []);
+            if (created.FindAll(saved => IsOverdue(saved, time.GetUtcNow())) is [_, ..] overdue) return WarnOfOverdue(overdue);
             // On Work, each of them can be given its own dates.
-            if (answer.Value is { } created) return new SeeOther($"{ClassPages.Address(id)}/schedule?created={created.Count}");
-            return await page.OfNewAsync(http, id, typed, answer.Errors ?? []);
+            return new SeeOther($"{ClassPages.Address(id)}/schedule?created={created.Count}");
         }
 
         typed = ticked[0];
         return await edit.HandleAsync(http.User, id, null, typed, cancellationToken) switch
         {
-            { Value: { } saved } => Saved(saved, time),
-            { Errors: { } errors } => await page.OfNewAsync(http, id, typed, errors),
-            _ => TypedResults.NotFound(),
+            Assignment saved => Saved(saved, time),
+            FormErrors errors => await page.OfNewAsync(http, id, typed, errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -165,9 +165,9 @@ internal static class AssignmentPages
 
         return await edit.HandleAsync(http.User, id, assignment, ReadChanges(form), cancellationToken) switch
         {
-            { Value: { } saved } => Saved(saved, time),
-            { Errors: { } errors } => await page.OfStoredAsync(http, id, assignment, Read(form), errors),
-            _ => TypedResults.NotFound(),
+            Assignment saved => Saved(saved, time),
+            FormErrors errors => await page.OfStoredAsync(http, id, assignment, Read(form), errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -177,18 +177,18 @@ internal static class AssignmentPages
         TimeProvider time, CancellationToken cancellationToken) =>
         await edit.HandleAsync(http.User, id, assignment, AssignmentForm.ToBe(draft: form["to"] == "draft"), cancellationToken) switch
         {
-            { Value: { } saved } => Saved(saved, time),
-            { Errors: { } errors } => await page.OfStoredAsync(http, id, assignment, null, errors),
-            _ => TypedResults.NotFound(),
+            Assignment saved => Saved(saved, time),
+            FormErrors errors => await page.OfStoredAsync(http, id, assignment, null, errors),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> DeleteAsync(
         HttpContext http, Guid id, Guid assignment, EditAssignment edit, ShowAssignmentForm page, CancellationToken cancellationToken) =>
         await edit.DeleteAsync(http.User, id, assignment, cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(ClassPages.Address(id)),
-            { Errors: { } errors } => await page.OfStoredAsync(http, id, assignment, null, errors),
-            _ => TypedResults.NotFound(),
+            Assignment => new SeeOther(ClassPages.Address(id)),
+            FormErrors errors => await page.OfStoredAsync(http, id, assignment, null, errors),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> StartAsync(
@@ -198,7 +198,7 @@ internal static class AssignmentPages
         var attempt = Attempt(form, time);
         var answer = await start.HandleAsync(
             http.User, id, assignment, attempt, form["accessCode"], http.Connection.RemoteIpAddress, cancellationToken);
-        if (answer.Errors is not null && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form, rooms) is { } room)
+        if (answer is FormErrors && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form, rooms) is { } room)
             return room;
         if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, id, answer);
         return new RazorComponentResult<AccessCodePage>(new { ClassId = id, AssignmentId = assignment, AttemptId = attempt, Error = error })
@@ -216,9 +216,9 @@ internal static class AssignmentPages
 
     private static IResult Begun(HttpContext http, Guid classId, ClassAnswer<BegunWork> answer) => answer switch
     {
-        { Value: { Attempt: { } begun } } => new SeeOther(AttemptPages.Beginning(http, begun)),
-        { Value: { Lab: { } lab } } => new SeeOther(LabPages.Address(lab)),
-        { Errors: { } errors } => new RazorComponentResult<NotStarted>(new { Why = errors.Of(""), ClassAddress = ClassPages.Address(classId) })
+        BegunWork { Attempt: { } begun } => new SeeOther(AttemptPages.Beginning(http, begun)),
+        BegunWork { Lab: { } lab } => new SeeOther(LabPages.Address(lab)),
+        FormErrors errors => new RazorComponentResult<NotStarted>(new { Why = errors.Of(""), ClassAddress = ClassPages.Address(classId) })
         {
             StatusCode = StatusCodes.Status422UnprocessableEntity,
         },
@@ -239,10 +239,10 @@ internal static class AssignmentPages
     {
         var selected = LivePages.Members(form);
         var submitted = await close.HandInAsync(http.User, id, assignment, selected, http.RequestAborted);
-        if (!submitted.IsDone) return TypedResults.NotFound();
+        if (submitted is not int count) return TypedResults.NotFound();
         if (selected.Count == 0) return await page.AskForSelectionAsync(http, id, assignment);
 
-        string live = $"{LivePages.Address(id, assignment)}?{LivePages.SubmittedParameter}={submitted.Value}";
+        string live = $"{LivePages.Address(id, assignment)}?{LivePages.SubmittedParameter}={count}";
         return new SeeOther(LivePages.AsShown(live, form));
     }
 

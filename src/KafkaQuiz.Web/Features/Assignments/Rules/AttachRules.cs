@@ -65,7 +65,7 @@ internal sealed class AttachRules(
     public async Task<ClassAnswer<Assignment>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, string? rulesId, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, assignmentId, cancellationToken) is not var (_, assignment)) return default;
+        if (await FindAsync(user, classId, assignmentId, cancellationToken) is not var (_, assignment)) return new Missing();
 
         string stored = "";
         if (!string.IsNullOrEmpty(rulesId))
@@ -93,7 +93,7 @@ internal sealed class AttachRules(
     private async Task<ClassAnswer<Assignment>> StoreAsync(Guid user, Guid id, string rules, CancellationToken cancellationToken)
     {
         var stored = database.Set<Assignment>().Where(row => row.Id == id);
-        if (await stored.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } assignment) return default;
+        if (await stored.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } assignment) return new Missing();
         if (await database.CheckGradeLockAsync(assignment.ClassId, cancellationToken) is { } locked) return locked;
         if (!CompanyRules.Covers(assignment.CompanyRules, rules) && await IsExamBegunAsync(assignment, cancellationToken))
         {

@@ -40,7 +40,7 @@ internal static class AttachRulesEndpoints
     private static async Task<IResult> SubmitAsync(HttpContext http, Guid id, Guid assignment, IFormCollection form, AttachRules rules)
     {
         var answer = await rules.HandleAsync(http.User, id, assignment, form["rules"], http.RequestAborted);
-        return answer.Value is { } changed
+        return answer is Assignment changed
             ? new SeeOther(Address(changed))
             : await RenderAsync(http, id, assignment, rules, answer.Errors ?? []);
     }

@@ -18,7 +18,7 @@ internal sealed class WriteAnnouncement(ClassAccess access, KafkaQuizDbContext d
 {
     public async Task<ClassAnswer<Announced>> HandleAsync(ClaimsPrincipal user, Guid classId, AnnouncementForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<Announced>>(
             async () =>
             {
@@ -45,12 +45,12 @@ internal sealed class WriteAnnouncement(ClassAccess access, KafkaQuizDbContext d
     /// <summary>Corrects an announcement. Nobody gets another mail for it.</summary>
     public async Task<ClassAnswer<ClassAnnouncement>> ChangeAsync(ClaimsPrincipal user, Guid classId, Guid id, AnnouncementForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<ClassAnnouncement>>(
             async () =>
             {
                 var announcement = await database.Set<ClassAnnouncement>().SingleOrDefaultAsync(one => one.Id == id && one.ClassId == classId, cancellationToken);
-                if (announcement is null) return default;
+                if (announcement is null) return new Missing();
                 var before = (announcement.Title, announcement.Text);
                 if (form.Fill(announcement) is { Count: > 0 } errors) return errors;
                 if (before == (announcement.Title, announcement.Text)) return announcement;
@@ -63,7 +63,7 @@ internal sealed class WriteAnnouncement(ClassAccess access, KafkaQuizDbContext d
 
     public async Task<ClassAnswer<bool>> DeleteAsync(ClaimsPrincipal user, Guid classId, Guid id, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
-        return await database.Set<ClassAnnouncement>().Where(one => one.Id == id && one.ClassId == classId).ExecuteDeleteAsync(cancellationToken) == 1 ? true : default(ClassAnswer<bool>);
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
+        return await database.Set<ClassAnnouncement>().Where(one => one.Id == id && one.ClassId == classId).ExecuteDeleteAsync(cancellationToken) == 1 ? true : new Missing();
     }
 }

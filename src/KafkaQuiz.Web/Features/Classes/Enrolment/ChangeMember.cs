@@ -26,11 +26,11 @@ internal sealed class ChangeMember(
 {
     public async Task<ClassAnswer<ClassMember>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid id, MemberForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<ClassMember>>(
             async () =>
             {
-                if (await FindAsync(classId, id, cancellationToken) is not { } member) return default;
+                if (await FindAsync(classId, id, cancellationToken) is not { } member) return new Missing();
                 if (member.ErasedAt is not null) return Erased();
                 var (before, identity) = (member.Role, RosterIdentity.FromMember(member));
                 var errors = form.Fill(member);
@@ -71,11 +71,11 @@ internal sealed class ChangeMember(
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<ClassMember>> RemoveAsync(ClaimsPrincipal user, Guid classId, Guid id, bool removed, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<ClassMember>>(
             async () =>
             {
-                if (await FindAsync(classId, id, cancellationToken) is not { } member) return default;
+                if (await FindAsync(classId, id, cancellationToken) is not { } member) return new Missing();
                 if (removed == !member.IsEnrolled()) return member;
                 if (removed && member.Role == ClassRole.Instructor && await IsLastInstructorAsync(member, cancellationToken)) return LastInstructor();
                 member.RemovedAt = removed ? time.GetUtcNow() : null;
@@ -124,7 +124,7 @@ internal sealed class ChangeMember(
         var linked = heldAnother
             ? await changes.SwapAsync(member.ClassId, member.Id, entry.Member.Id, user.UserId(), cancellationToken)
             : await changes.MergeAsync(member.ClassId, member.Id, entry.Member.Id, prefersOther: null, user.UserId(), cancellationToken);
-        if (linked.Errors is { } errors) return new FormErrors("studentNumber", errors.Values.First());
+        if (linked is FormErrors errors) return new FormErrors("studentNumber", errors.Values.First());
 
         // A program may send back the fields that it read. Those describe the former entry, so only real changes are applied.
         var rest = form with

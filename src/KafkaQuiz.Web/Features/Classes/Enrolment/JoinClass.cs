@@ -48,7 +48,7 @@ internal sealed class JoinClass(
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, string? typed, string? studentNumber, Agreement agreement, CancellationToken cancellationToken)
     {
-        if (!user.HasAccount() || await FindAsync(user, typed, cancellationToken) is not { } invitation) return default;
+        if (!user.HasAccount() || await FindAsync(user, typed, cancellationToken) is not { } invitation) return new Missing();
         if (invitation.IsMember) return invitation.Class;
         string providedNumber = MemberForm.ReadNumber(user.FindOrganisationNumber(), out _) ?? "";
         if (providedNumber.Length > 0) studentNumber = providedNumber;

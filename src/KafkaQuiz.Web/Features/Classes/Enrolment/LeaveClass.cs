@@ -24,7 +24,7 @@ internal sealed class LeaveClass(
 
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, cancellationToken) is not { Member: { } member } seat) return default;
+        if (await FindAsync(user, classId, cancellationToken) is not { Member: { } member } seat) return new Missing();
         if (RecordRetention.Years(seat.Class, member) > 0) return await RequestAsync(seat.Class, member, cancellationToken);
         var left = await database.InOneTransactionAsync<ClassAnswer<Classroom>>(
             async () =>
@@ -45,7 +45,7 @@ internal sealed class LeaveClass(
     /// <summary>Takes back a request to leave. Without one it changes nothing.</summary>
     public async Task<ClassAnswer<Classroom>> WithdrawAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, cancellationToken) is not { Member: { } member } seat) return default;
+        if (await FindAsync(user, classId, cancellationToken) is not { Member: { } member } seat) return new Missing();
         await database.Set<ClassMember>().Where(row => row.Id == member.Id)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.LeaveRequestedAt, (DateTimeOffset?)null), cancellationToken);
         return seat.Class;

@@ -44,7 +44,7 @@ internal sealed class WriteToLearners(
     public async Task<ClassAnswer<QueuedMailing>> HandleAsync(
         ClaimsPrincipal user, Guid classId, MailingForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindForFollowUpAsync(user, classId, cancellationToken) is not { } seat) return default;
+        if (await access.FindForFollowUpAsync(user, classId, cancellationToken) is not { } seat) return new Missing();
         return await database.InOneTransactionAsync(() => SendAsync(user, seat.Class, form, cancellationToken), cancellationToken);
     }
 

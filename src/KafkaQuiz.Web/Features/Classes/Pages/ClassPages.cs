@@ -78,9 +78,9 @@ internal static class ClassPages
         var typed = Read(form);
         return await create.HandleAsync(http.User, typed, cancellationToken) switch
         {
-            { Value: { } classroom } => new SeeOther(Address(classroom.Id)),
-            { Errors: { } errors } => await ListPageAsync(http.User, access, typed, errors, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Classes.Classroom classroom => new SeeOther(Address(classroom.Id)),
+            FormErrors errors => await ListPageAsync(http.User, access, typed, errors, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -91,16 +91,16 @@ internal static class ClassPages
         HttpContext http, Guid id, IFormCollection form, ChangeClass change, ShowClassSettings page, CancellationToken cancellationToken) =>
         await change.HandleAsync(http.User, id, Read(form.Changes()), cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(Address(id)),
-            { Errors: { } errors } => await page.HandleAsync(http, id, Read(form), errors),
-            _ => TypedResults.NotFound(),
+            Data.Classes.Classroom => new SeeOther(Address(id)),
+            FormErrors errors => await page.HandleAsync(http, id, Read(form), errors),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> ArchiveAsync(
         HttpContext http, Guid id, IFormCollection form, ChangeClass change, ShowClassSettings page, CancellationToken cancellationToken)
     {
         var answer = await change.ArchiveAsync(http.User, id, form["to"] == "archived", cancellationToken);
-        return answer.Errors is { } errors
+        return answer is FormErrors errors
             ? await page.HandleAsync(http, id, null, errors)
             : Done(answer, Address(id) + "/settings");
     }
@@ -109,7 +109,7 @@ internal static class ClassPages
         Done(await change.ChangeCodeAsync(http.User, id, form["to"] != "closed", cancellationToken), Address(id));
 
     internal static IResult Done<T>(ClassAnswer<T> answer, string address)
-        where T : class => answer.Value is null ? TypedResults.NotFound() : new SeeOther(address);
+        where T : class => answer is not T ? TypedResults.NotFound() : new SeeOther(address);
 
     private static ClassForm Read(IFormCollection form) => new(form["name"], form["term"], form["timeZone"])
     {

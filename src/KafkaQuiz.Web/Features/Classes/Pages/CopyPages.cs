@@ -25,9 +25,9 @@ internal static class CopyPages
         };
         return await copy.HandleAsync(http.User, id, typed, cancellationToken) switch
         {
-            { Value: { } classroom } => new SeeOther(ClassPages.Address(classroom.Id)),
-            { Errors: { } errors } => await PageAsync(http, id, copy, typed, errors, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Classes.Classroom classroom => new SeeOther(ClassPages.Address(classroom.Id)),
+            FormErrors errors => await PageAsync(http, id, copy, typed, errors, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 

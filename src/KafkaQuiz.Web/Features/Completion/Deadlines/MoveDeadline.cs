@@ -51,7 +51,7 @@ internal sealed class MoveDeadline(
         ClaimsPrincipal user, Guid classId, Guid memberId, string? lastDay, CancellationToken cancellationToken)
     {
         if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ Class: var classroom }, { Member: var member }))
-            return default;
+            return new Missing();
 
         var errors = new FormErrors();
         var day = lastDay?.Trim() is "" ? null : ClassCalendar.ParseDay(Field, lastDay, errors);

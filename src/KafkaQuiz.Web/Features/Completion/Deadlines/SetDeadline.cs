@@ -51,7 +51,7 @@ internal sealed class SetDeadline(ClassAccess access, KafkaQuizDbContext databas
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, DeadlineForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
         bool hasDate = !string.IsNullOrWhiteSpace(form.CompleteBy);
         bool hasDeadline = hasDate || form.WithinDays is not null;
         var errors = CheckNumbers(form, hasDate);

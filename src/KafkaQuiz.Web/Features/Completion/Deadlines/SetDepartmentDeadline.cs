@@ -24,10 +24,10 @@ internal sealed class SetDepartmentDeadline(ClassAccess access, JudgeClass judge
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, string? department, string? lastDay, CancellationToken cancellationToken)
     {
-        if (await access.FindForFollowUpAsync(user, classId, cancellationToken) is not { Class: var classroom } seat) return default;
+        if (await access.FindForFollowUpAsync(user, classId, cancellationToken) is not { Class: var classroom } seat) return new Missing();
         if (!await judge.HasCompletionAsync(classId, cancellationToken))
         {
-            if (!seat.IsStaff) return default;
+            if (!seat.IsStaff) return new Missing();
             return new FormErrors("", T("수료 기능을 사용하지 않는 수업입니다.", "This class does not track completion."));
         }
 

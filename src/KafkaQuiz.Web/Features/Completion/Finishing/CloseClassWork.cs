@@ -69,7 +69,7 @@ internal sealed class CloseClassWork(
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, bool endEarly, CancellationToken cancellationToken)
     {
-        if (await finalGrades.HandleAsync(user, classId, cancellationToken) is not { Seat.Manages: true } table) return default;
+        if (await finalGrades.HandleAsync(user, classId, cancellationToken) is not { Seat.Manages: true } table) return new Missing();
 
         var works = await ListAsync(table.Gradebook, cancellationToken);
         if (!endEarly && works.Exists(work => work.NeedsConfirmation))
@@ -85,13 +85,13 @@ internal sealed class CloseClassWork(
         foreach (var work in works.Where(work => work.IsOpen))
         {
             var answer = await close.HandleAsync(user, classId, work.Assignment.Id, cancellationToken);
-            if (answer.Errors is { } errors) return errors;
+            if (answer is FormErrors errors) return errors;
         }
 
         foreach (var work in works.Where(work => work.IsWithheld))
         {
             var answer = await release.HandleAsync(user, classId, work.Assignment.Id, level: null, cancellationToken);
-            if (answer.Errors is { } errors) return errors;
+            if (answer is FormErrors errors) return errors;
         }
 
         // Otherwise the quizzes that waited for this would count towards completion only after the background job's next run.

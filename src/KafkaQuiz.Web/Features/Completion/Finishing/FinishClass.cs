@@ -37,7 +37,7 @@ internal sealed class FinishClass(
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, FinishForm form, CancellationToken cancellationToken)
     {
-        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } state) return default;
+        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } state) return new Missing();
         if (form.Version is not null && form.Version != state.Version)
         {
             return new FormErrors("", T(
@@ -57,7 +57,7 @@ internal sealed class FinishClass(
         ClaimsPrincipal user, FinishState state, FinishForm form, CertificateOrder? order, CancellationToken cancellationToken)
     {
         var classId = state.Class.Id;
-        if (form.CloseWork == true && await CloseAsync(user, state, form, cancellationToken) is { IsDone: false } unclosed) return unclosed;
+        if (form.CloseWork == true && await CloseAsync(user, state, form, cancellationToken) is var closed && !closed.IsDone) return closed;
 
         var stored = await database.AllOrNothingAsync(StoreAsync, cancellationToken);
         if (!stored.IsDone) return stored;
@@ -68,7 +68,7 @@ internal sealed class FinishClass(
 
         await EndLessonAsync(classId, cancellationToken);
         await record.AdmitExcusedAsync(classroom, order.Excused, cancellationToken);
-        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } finished) return default;
+        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } finished) return new Missing();
         await issue.HandleAsync(user, finished, order, form.Replace == true, cancellationToken);
         return classroom;
 

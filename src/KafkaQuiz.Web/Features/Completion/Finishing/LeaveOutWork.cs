@@ -56,7 +56,7 @@ internal sealed class LeaveOutWork(
 
         async Task<ClassAnswer<Classroom>> ChangeAsync()
         {
-            if (await finalGrades.HandleAsync(user, classId, cancellationToken) is not { Seat.Manages: true } table) return default;
+            if (await finalGrades.HandleAsync(user, classId, cancellationToken) is not { Seat.Manages: true } table) return new Missing();
 
             var classroom = table.Seat.Class;
             if (GradeLock.Check(classroom) is { } locked) return locked;
@@ -77,7 +77,7 @@ internal sealed class LeaveOutWork(
                 from member in work.Others
                 select new GradeCellEdit(work.Assignment.Id, member, Grade: null, Expected: null) { Excused = !countAgain };
             string why = countAgain ? T("다시 성적에 반영", "Counted again") : T("수업에서 다루지 않아 제외", "Left out: the class did not get to it");
-            if ((await grades.HandleAsync(user, classId, new([.. cells], why), cancellationToken)).Errors is { } errors) return errors;
+            if (await grades.HandleAsync(user, classId, new([.. cells], why), cancellationToken) is FormErrors errors) return errors;
             return countAgain ? classroom : await DropRequirementsAsync(user, classroom, chosen, cancellationToken);
         }
     }

@@ -15,7 +15,7 @@ internal sealed class SetPassMark(ClassAccess access, JudgeClass judge, SetClass
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, string? total, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
 
         var calendar = new ClassCalendar(seat.Class);
         var rule = await judge.ReadRuleAsync(classId, cancellationToken) ?? new ClassRule();

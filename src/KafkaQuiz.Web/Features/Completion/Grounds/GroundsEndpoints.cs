@@ -59,7 +59,7 @@ internal static class GroundsEndpoints
         if (answer.IsDone) return new SeeOther(Address(id));
 
         var table = await report.HandleAsync(http.User, id, ClassCompletionQuery.Everybody, cancellationToken);
-        if (answer.Errors is not { } errors || table is not { Seat.Manages: true }) return TypedResults.NotFound();
+        if (answer is not FormErrors errors || table is not { Seat.Manages: true }) return TypedResults.NotFound();
         var parameters = new { Table = table, Member = member, Reason = reason, Errors = errors };
         return new RazorComponentResult<CompletionReviewPage>(parameters).WithStatus(errors);
     }

@@ -43,7 +43,7 @@ internal sealed class ApplyClassRule(
     public async Task<ClassAnswer<RulePreview>> HandleAsync(
         ClaimsPrincipal user, Guid classId, string? version, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         var stored = await judge.FindRuleAsync(classId, cancellationToken);
         var preview = await PreviewAsync(seat, stored, cancellationToken);
         if (stored is null || preview.WaitsUntil is null) return preview;

@@ -28,7 +28,7 @@ internal sealed class RevokeClassCompletion(
     /// <param name="cancellationToken">Ends the work.</param>
     public async Task<ClassAnswer<ClassMember>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid memberId, string? reason, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return default;
+        if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return new Missing();
         var why = Remark.Read(reason);
         if (why.Length == 0) return new FormErrors("reason", T("취소하는 사유를 입력해 주세요. 학습자에게도 보입니다.", "Enter a reason. The learner will see it."));
         if (Remark.Fault(why, CompletedCourse.ReasonMaxLength) is { } fault) return new FormErrors("reason", fault);
@@ -48,7 +48,7 @@ internal sealed class RevokeClassCompletion(
     public async Task<ClassAnswer<ClassMember>> KeepAsync(
         ClaimsPrincipal user, Guid classId, Guid memberId, string? reason, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return default;
+        if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return new Missing();
         if (completion.RevokedAt is not null)
             return new FormErrors("", T("이미 취소된 수료입니다. 학습자의 수료 화면에서 다시 인정하세요.", "It was revoked. Restore it on the learner's page."));
 
@@ -68,7 +68,7 @@ internal sealed class RevokeClassCompletion(
     /// <summary>Gives back a completion that was taken back, as it was written. The learner can then have a new certificate.</summary>
     public async Task<ClassAnswer<ClassMember>> RestoreAsync(ClaimsPrincipal user, Guid classId, Guid memberId, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return default;
+        if (await FindAsync(user, classId, memberId, cancellationToken) is not ({ } member, { } completion)) return new Missing();
         if (completion.RevokedAt is null) return member;
         var now = time.GetUtcNow();
         (completion.Id, completion.RecordedAt) = (Guid.CreateVersion7(now), now);

@@ -43,7 +43,7 @@ internal sealed class SetClassRule(
     private async Task<ClassAnswer<Classroom>> SaveAsync(
         ClaimsPrincipal user, Guid classId, ClassRuleForm? form, bool keepsRule, RuleOptions options, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
         bool changesEarlierWork = options.NeedsNewWork == !classroom.NeedsNewWork;
         if (changesEarlierWork && GradeLock.Check(classroom) is { } locked) return locked;
         var (now, by) = (time.GetUtcNow(), user.UserId());

@@ -29,7 +29,7 @@ internal sealed class SetTrainingDetails(ClassAccess access, KafkaQuizDbContext 
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, TrainingForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         var errors = new FormErrors();
         var (start, end, minutes) = Parse(form, errors);
         if (errors.Count > 0) return errors;

@@ -51,7 +51,7 @@ internal sealed class SetValidity(ClassAccess access, KafkaQuizDbContext databas
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, ValidityForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
 
         var errors = new FormErrors();
         var renewal = ReadRenewal(form, await database.ListRenewalExamsAsync(classId, cancellationToken), errors);

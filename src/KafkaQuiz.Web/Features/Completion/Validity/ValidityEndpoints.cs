@@ -62,7 +62,7 @@ internal static class ValidityEndpoints
         }
 
         var answer = await validity.HandleAsync(http.User, id, typed, cancellationToken);
-        if (answer.Errors is not { } errors) return new SeeOther($"{ClassPages.Address(id)}/schedule?saved=validity#validity");
+        if (answer is not FormErrors errors) return new SeeOther($"{ClassPages.Address(id)}/schedule?saved=validity#validity");
 
         var settings = await validity.ReadSettingsAsync(id, cancellationToken);
         return new RazorComponentResult<ValidityPage>(new { Seat = seat, Settings = settings, Typed = typed, Errors = errors })

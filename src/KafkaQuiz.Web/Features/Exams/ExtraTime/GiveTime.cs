@@ -47,7 +47,7 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
     public async Task<ClassAnswer<GivenTime>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, TimeForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         var chosen = form.Members?.Distinct().ToList();
         if (form.DueAt is null)
             chosen ??= await CurrentSitting.FindLearnersAsync(database, classId, assignmentId, time.GetUtcNow(), cancellationToken);
@@ -55,7 +55,7 @@ internal sealed class GiveTime(ClassAccess access, KafkaQuizDbContext database, 
             async () =>
             {
                 var assignment = await database.Set<Assignment>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken);
-                if (assignment is null) return default;
+                if (assignment is null) return new Missing();
                 var members = database.EnrolledMembers().Where(member => member.ClassId == classId && member.ErasedAt == null);
                 members = chosen is null
                     ? members.Where(member => member.Role == ClassRole.Learner)

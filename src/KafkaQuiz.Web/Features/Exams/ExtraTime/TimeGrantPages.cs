@@ -25,10 +25,10 @@ internal static class TimeGrantPages
         // The preview asks before any attempt loses time.
         var request = new UndoTimeForm(grant, members, EndAttempts: true) { Sitting = form[LivePages.SittingField] };
         var answer = await undo.HandleAsync(http.User, id, assignment, request, cancellationToken);
-        if (!answer.IsDone && answer.Errors is null) return TypedResults.NotFound();
+        if (answer is Missing) return TypedResults.NotFound();
 
         string page = $"{ClassPages.Address(id)}/assignments/{assignment}/" + (members is [var member] ? $"members/{member}" : "time");
-        string count = (answer.Value?.Members ?? 0).ToString(CultureInfo.InvariantCulture);
+        string count = (answer is UndoneTime undone ? undone.Members : 0).ToString(CultureInfo.InvariantCulture);
         return new SeeOther(QueryHelpers.AddQueryString(LivePages.Back(form, id, assignment, page), Undone, count));
     }
 }

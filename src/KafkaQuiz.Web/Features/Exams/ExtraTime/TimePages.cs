@@ -49,10 +49,10 @@ internal static class TimePages
         };
         return await give.HandleAsync(http.User, id, assignment, asked, cancellationToken) switch
         {
-            { IsDone: true, Value: { } given } => new SeeOther(WithOutcome(LivePages.Back(form, id, assignment, http.Request.Path), given)),
-            { Errors: { } errors } =>
+            GivenTime given => new SeeOther(WithOutcome(LivePages.Back(form, id, assignment, http.Request.Path), given)),
+            FormErrors errors =>
                 await PageAsync(http, id, assignment, members, works, grants, asked, typed, errors, null, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Missing => TypedResults.NotFound(),
         };
     }
 

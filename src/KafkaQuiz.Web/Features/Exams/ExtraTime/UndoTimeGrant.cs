@@ -33,14 +33,14 @@ internal sealed class UndoTimeGrant(
     public async Task<ClassAnswer<UndoneTime>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, UndoTimeForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync(() => UndoAsync(user.UserId(), classId, assignmentId, form), cancellationToken);
     }
 
     private async Task<ClassAnswer<UndoneTime>> UndoAsync(Guid by, Guid classId, Guid assignmentId, UndoTimeForm form)
     {
         var statements = new ContextStatements(database);
-        if (await ClassLookups.FindAssignmentAsync(statements, classId, assignmentId) is not { } exam) return default;
+        if (await ClassLookups.FindAssignmentAsync(statements, classId, assignmentId) is not { } exam) return new Missing();
         if (form.Grant == Guid.Empty) return new FormErrors("grant", T("취소할 추가 시간의 ID가 필요합니다.", "Name the grant to undo."));
 
         var now = time.GetUtcNow();

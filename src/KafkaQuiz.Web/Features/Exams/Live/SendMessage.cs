@@ -31,14 +31,14 @@ internal sealed class SendMessage(ClassAccess access, KafkaQuizDbContext databas
     /// <returns>For how many members it is.</returns>
     public async Task<ClassAnswer<int>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, MessageForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         var chosen = form.Members?.Distinct().ToList();
         chosen ??= await CurrentSitting.FindLearnersAsync(database, classId, assignmentId, time.GetUtcNow(), cancellationToken);
         var text = Remark.Read(form.Text);
         return await database.InOneTransactionAsync<ClassAnswer<int>>(
             async () =>
             {
-                if (!await database.Published().AnyAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken)) return default;
+                if (!await database.Published().AnyAsync(one => one.Id == assignmentId && one.ClassId == classId, cancellationToken)) return new Missing();
                 var members = database.EnrolledMembers().Where(member => member.ClassId == classId && member.ErasedAt == null);
                 int found = chosen is null
                     ? await members.CountAsync(member => member.Role == ClassRole.Learner, cancellationToken)

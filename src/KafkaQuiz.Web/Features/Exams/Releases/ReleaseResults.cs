@@ -47,14 +47,14 @@ internal sealed class ReleaseResults(ClassAccess access, KafkaQuizDbContext data
     public async Task<ClassAnswer<Assignment>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, string? level, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync<ClassAnswer<Assignment>>(
             async () =>
             {
                 var now = time.GetUtcNow();
                 var row = database.Set<Assignment>().Where(one => one.Id == assignmentId && one.ClassId == classId);
                 var assignment = await row.AsNoTracking().SingleOrDefaultAsync(cancellationToken);
-                if (assignment is null) return default;
+                if (assignment is null) return new Missing();
                 var errors = new FormErrors();
                 FillLevel(assignment, level, errors);
                 if (errors.Count > 0) return errors;

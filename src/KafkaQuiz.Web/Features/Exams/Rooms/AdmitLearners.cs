@@ -24,13 +24,13 @@ internal sealed class AdmitLearners(
     public async Task<ClassAnswer<int>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid examId, AdmissionForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         var chosen = form.Members?.Distinct().ToList() ?? [];
         bool isAdmitted = form.Admitted ?? true;
         return await database.InOneTransactionAsync<ClassAnswer<int>>(
             async () =>
             {
-                if (await works.FindAsync(seat, examId, cancellationToken) is not { } exam) return default;
+                if (await works.FindAsync(seat, examId, cancellationToken) is not { } exam) return new Missing();
                 int found = await database.EnrolledLearners()
                     .CountAsync(member => member.ClassId == classId && EF.Parameter(chosen).Contains(member.Id), cancellationToken);
                 if (found == 0 || found < chosen.Count)

@@ -50,7 +50,7 @@ internal sealed class EditSittings(
         database.InOneTransactionAsync<ClassAnswer<ExamSitting>>(
             async () =>
             {
-                if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return default;
+                if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return new Missing();
                 return await ApplyAsync(user, list, id, form, cancellationToken);
             },
             cancellationToken);
@@ -64,7 +64,7 @@ internal sealed class EditSittings(
         string? accessCode, CancellationToken cancellationToken) => database.InOneTransactionAsync<ClassAnswer<ExamSitting>>(
         async () =>
         {
-            if (await ListAsync(user, classId, examId, cancellationToken) is not { } list) return default;
+            if (await ListAsync(user, classId, examId, cancellationToken) is not { } list) return new Missing();
             var stored = list.Exam.GetSittings().Find(sitting => sitting.Id == sittingId);
             if (stored?.EndsAt <= time.GetUtcNow()) return new FormErrors("", T("이미 끝난 회차입니다.", "This sitting is over."));
 
@@ -84,10 +84,10 @@ internal sealed class EditSittings(
         database.InOneTransactionAsync<ClassAnswer<ExamSitting>>(
             async () =>
             {
-                if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return default;
+                if (await ListAsync(user, classId, examId, cancellationToken) is not { Seat.Manages: true } list) return new Missing();
                 if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
                 var sittings = list.Exam.GetSittings();
-                if (sittings.Find(sitting => sitting.Id == id) is not { } stored) return default;
+                if (sittings.Find(sitting => sitting.Id == id) is not { } stored) return new Missing();
                 var roll = await ExamRoll.ReadAsync(new ContextStatements(database), list.Exam);
                 if (HasAttempts(list, stored, roll.UnusedRetakes) || stored.Retakes.Any(roll.MustKeep))
                     return new FormErrors("", T("이미 응시한 학습자가 있는 회차는 삭제할 수 없습니다.", "Learners have started, so it cannot be deleted."));
@@ -105,7 +105,7 @@ internal sealed class EditSittings(
         if (GradeLock.Check(list.Seat.Class) is { } locked) return locked;
         var sittings = list.Exam.GetSittings();
         var stored = sittings.Find(sitting => sitting.Id == id);
-        if (id is not null && stored is null) return default;
+        if (id is not null && stored is null) return new Missing();
 
         var now = time.GetUtcNow();
         var errors = new FormErrors();

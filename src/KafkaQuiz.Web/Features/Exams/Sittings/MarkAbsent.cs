@@ -19,7 +19,7 @@ internal sealed class MarkAbsent(ClassAccess access, KafkaQuizDbContext database
     public async Task<ClassAnswer<bool>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid examId, Guid memberId, bool isAbsent, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         if (GradeLock.Check(seat.Class) is { } locked) return locked;
         return await database.InOneTransactionAsync<ClassAnswer<bool>>(
             async () =>
@@ -27,7 +27,7 @@ internal sealed class MarkAbsent(ClassAccess access, KafkaQuizDbContext database
                 var statements = new ContextStatements(database);
                 var exam = await ClassLookups.FindAssignmentAsync(statements, classId, examId);
                 var member = await ResultRows.MemberAsync(statements, memberId);
-                if (exam is null || !exam.HasAttempts() || member?.ClassId != classId || !member.IsNamedLearner()) return default;
+                if (exam is null || !exam.HasAttempts() || member?.ClassId != classId || !member.IsNamedLearner()) return new Missing();
                 if (exam.IsDraft) return new FormErrors("", AssignmentTexts.NoGrades);
 
                 var standing = await ClassLookups.FindStandingAsync(statements, examId, memberId);

@@ -44,7 +44,7 @@ internal static class SittingPages
             ? await edit.DeleteAsync(http.User, id, assignment, sitting.Value, cancellationToken)
             : await edit.SaveAsync(http.User, id, assignment, sitting, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther(http.Request.Path);
-        if (answer.Errors is not { } errors || await edit.ListAsync(http.User, id, assignment, cancellationToken) is not { } list)
+        if (answer is not FormErrors errors || await edit.ListAsync(http.User, id, assignment, cancellationToken) is not { } list)
             return TypedResults.NotFound();
         return new RazorComponentResult<SittingsPage>(new { List = list, EditedId = sitting, Form = typed, Errors = errors })
             .WithStatus(errors);

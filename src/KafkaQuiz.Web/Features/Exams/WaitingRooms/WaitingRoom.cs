@@ -37,13 +37,13 @@ internal sealed class WaitingRoom(
     public async Task<ClassAnswer<AssignedWork>> FindAsync(
         ClaimsPrincipal user, Guid classId, Guid assignment, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Work, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Work, cancellationToken) is not { } seat) return new Missing();
         var assigned = await works.OfAsync([seat], cancellationToken);
         if (assigned.FirstOrDefault(candidate => candidate.Assignment.Id == assignment) is not { } work)
         {
             bool awaitsApproval = seat.Member is { } member && await members.AwaitsApprovalAsync(member, cancellationToken);
             if (awaitsApproval) return PendingClaims.AudienceRefusal;
-            return default;
+            return new Missing();
         }
 
         if (work.NeedsApproval) return new FormErrors("", PendingClaims.DescribeHold(work.Hold, work.Assignment));

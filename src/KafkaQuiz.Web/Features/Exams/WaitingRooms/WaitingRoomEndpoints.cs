@@ -44,7 +44,7 @@ internal static class WaitingRoomEndpoints
     {
         if (!form.ContainsKey(PassField)) return null;
         var found = await rooms.RunAsync(room => room.FindAsync(http.User, classId, assignment, http.RequestAborted));
-        return found.Value is { } work && WaitingRoom.IsOpen(work)
+        return found is AssignedWork work && WaitingRoom.IsOpen(work)
             ? new SeeOther($"{Address(classId, assignment, form[PassField])}#{WaitingRoomPage.Early}")
             : null;
     }
@@ -57,7 +57,7 @@ internal static class WaitingRoomEndpoints
         CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(http.User, id, assignment, cancellationToken);
-        if (found.Value is not { } work) return Leave(id, found);
+        if (found is not AssignedWork work) return Leave(id, found);
 
         // A pass no longer admits once the instructor has changed the code.
         string? code = passes.Read(http.User, assignment, pass);
@@ -70,7 +70,7 @@ internal static class WaitingRoomEndpoints
         RecordRefusal refusals, CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(http.User, id, assignment, cancellationToken);
-        if (found.Value is not { } work) return Leave(id, found);
+        if (found is not AssignedWork work) return Leave(id, found);
         if (room.Enter(work, form["accessCode"]) is { } error)
         {
             await refusals.HandleAsync(assignment, http.User.UserId(), RefusalCause.WrongCode, cancellationToken);
@@ -88,7 +88,7 @@ internal static class WaitingRoomEndpoints
         Scoped<WaitingRoom> rooms, ClockStreams streams, CancellationToken cancellationToken)
     {
         var user = http.User;
-        if ((await room.FindAsync(user, id, assignment, cancellationToken)).Value is not { } work) return TypedResults.NotFound();
+        if (await room.FindAsync(user, id, assignment, cancellationToken) is not AssignedWork work) return TypedResults.NotFound();
         if (room.Enter(work, passes.Read(user, assignment, pass)) is not null) return TypedResults.NotFound();
 
         var member = work.Seat.Member!.Id;
@@ -104,16 +104,16 @@ internal static class WaitingRoomEndpoints
         WaitingRoom room, ClaimsPrincipal user, Guid classId, Guid assignment, CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(user, classId, assignment, cancellationToken);
-        return found.Value is { } work ? await room.ReadTimeAsync(user, work, cancellationToken) : null;
+        return found is AssignedWork work ? await room.ReadTimeAsync(user, work, cancellationToken) : null;
     }
 
     private static async Task<Results<Ok<WaitingRoomTime>, NotFound, ValidationProblem>> GetTimeAsync(
         HttpContext http, Guid id, Guid assignment, WaitingRoom room, CancellationToken cancellationToken) =>
         await room.FindAsync(http.User, id, assignment, cancellationToken) switch
         {
-            { Value: { } work } => TypedResults.Ok(await room.ReadTimeAsync(http.User, work, cancellationToken)),
-            { Errors: { } errors } => errors.ToProblem(),
-            _ => TypedResults.NotFound(),
+            AssignedWork work => TypedResults.Ok(await room.ReadTimeAsync(http.User, work, cancellationToken)),
+            FormErrors errors => errors.ToProblem(),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<Results<NoContent, NotFound, ValidationProblem>> PostAsync(
@@ -121,7 +121,7 @@ internal static class WaitingRoomEndpoints
         CancellationToken cancellationToken)
     {
         var found = await room.FindAsync(http.User, id, assignment, cancellationToken);
-        if (found.Value is { } work && room.Enter(work, body?.AccessCode) is { } error)
+        if (found is AssignedWork work && room.Enter(work, body?.AccessCode) is { } error)
         {
             await refusals.HandleAsync(assignment, http.User.UserId(), RefusalCause.WrongCode, cancellationToken);
             return new FormErrors("accessCode", error).ToProblem();
@@ -132,5 +132,5 @@ internal static class WaitingRoomEndpoints
 
     /// <summary>The class page shows what the learner can do instead, such as continuing the attempt that they have started.</summary>
     private static IResult Leave(Guid classId, ClassAnswer<AssignedWork> found) =>
-        found.Errors is null ? TypedResults.NotFound() : new SeeOther(ClassPages.Address(classId));
+        found is not FormErrors ? TypedResults.NotFound() : new SeeOther(ClassPages.Address(classId));
 }

@@ -82,7 +82,7 @@ internal sealed class AppealPeriod(
             // One learner's letter depends on everybody's rank.
             if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } refusal) return refusal;
             var table = await reader.ReadAsync(seat, cancellationToken);
-            if (table.Appeals.LastOrDefault(found => found.Member == memberId) is not { } appeal) return default;
+            if (table.Appeals.LastOrDefault(found => found.Member == memberId) is not { } appeal) return new Missing();
             string reply = Remark.Read(typed);
             if (appeal.Reply == reply) return seat.Class;
             if (appeal.Reply is not null) return new FormErrors("", T("이미 답변한 이의신청입니다.", "This appeal has already been answered."));

@@ -60,7 +60,7 @@ internal sealed class OwnAppeals(ClassAccess access, ReadFinalGrades finalGrades
 
     private async Task<ClassAnswer<bool>> StoreAsync(ClaimsPrincipal user, Guid classId, string why, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, cancellationToken) is not { } view) return default;
+        if (await FindAsync(user, classId, cancellationToken) is not { } view) return new Missing();
         if (view.Appeals.Any(appeal => appeal.Reply is null && appeal.Why == why)) return true;
         if (!view.IsOpen) return Closed();
         if (!view.MayAppeal) return new FormErrors("", T("답변을 기다리는 이의신청이 있습니다.", "You already have an appeal awaiting a reply."));

@@ -98,7 +98,7 @@ internal static class GradeImportApi
         var people = new SheetChoice { Sheet = sheet, NumberColumn = numberColumn, NameColumn = nameColumn, EmailColumn = emailColumn };
         var choice = new GradeFileChoice(people.ToOptions(canAsk: false), column, commentColumn, outOf);
         var answer = await previews.HandleAsync(http.User, id, assignment, http.Request.Body, choice, cancellationToken);
-        if (answer.Value is { GradeLetter: null, Roster: { } roster }) answer = ChooseColumn(roster);
+        if (answer is GradesPreview { GradeLetter: null, Roster: { } roster }) answer = ChooseColumn(roster);
         return answer.ToApi(PreviewJson.Of);
     }
 

@@ -36,10 +36,10 @@ internal sealed class ChangeRubric(
     public async Task<ClassAnswer<int>> HandleAsync(
         ClaimsPrincipal user, EssayRoute route, RubricForm form, CancellationToken cancellationToken)
     {
-        if (await marking.SheetAsync(user, route, ClassAct.Manage, cancellationToken) is not { } sheet) return default;
+        if (await marking.SheetAsync(user, route, ClassAct.Manage, cancellationToken) is not { } sheet) return new Missing();
         var changed = await database.InOneTransactionAsync(
             () => WriteAsync(sheet, form, user.UserId(), cancellationToken), cancellationToken);
-        if (changed.Value is not { } learners) return changed.Errors!;
+        if (changed is not List<Guid> learners) return changed.ToRefusal<int>();
 
         return learners.Count;
     }

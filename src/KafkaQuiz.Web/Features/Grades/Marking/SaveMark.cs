@@ -33,13 +33,12 @@ internal sealed class SaveMark(
     public async Task<ClassAnswer<MarkingSheet>> HandleAsync(
         ClaimsPrincipal user, EssayRoute route, Guid attemptId, MarkForm form, CancellationToken cancellationToken)
     {
-        if (await marking.SheetAsync(user, route, ClassAct.Oversee, cancellationToken) is not { } sheet) return default;
-        if (sheet.Essays.FirstOrDefault(found => found.AttemptId == attemptId) is not { } essay) return default;
+        if (await marking.SheetAsync(user, route, ClassAct.Oversee, cancellationToken) is not { } sheet) return new Missing();
+        if (sheet.Essays.FirstOrDefault(found => found.AttemptId == attemptId) is not { } essay) return new Missing();
 
         var saved = await database.InOneTransactionAsync(
             () => WriteAsync(sheet, essay, form, user.UserId(), cancellationToken), cancellationToken);
-        if (saved.Errors is not null) return saved.Errors;
-        if (!saved.IsDone) return default;
+        if (!saved.IsDone) return saved.ToRefusal<MarkingSheet>();
 
         return sheet;
     }
@@ -50,7 +49,7 @@ internal sealed class SaveMark(
     {
         var statements = new ContextStatements(database);
         var answer = await RegradeReads.AnswerAsync(statements, essay.AttemptId, essay.Item.Position);
-        if (answer?.SubmittedAt is null) return default;
+        if (answer?.SubmittedAt is null) return new Missing();
 
         var storedRubric = await essays.FindRubricAsync(sheet.Assignment.Id, sheet.QuestionId, cancellationToken);
         var mark = new EssayMark

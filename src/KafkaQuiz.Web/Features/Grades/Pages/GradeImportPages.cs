@@ -69,15 +69,15 @@ internal static class GradeImportPages
         if (SheetChoice.HasSameSheet(form)) choice = choice with { ColumnLetter = form["gradeColumn"], CommentColumn = form["commentColumn"] };
         return await previews.HandleAsync(http.User, id, assignment, content, choice, cancellationToken) switch
         {
-            { Value: { } preview } => new RazorComponentResult<GradePreviewPage>(new
+            GradesPreview preview => new RazorComponentResult<GradePreviewPage>(new
             {
                 Preview = preview,
                 File = new ReadOnlyMemory<byte>(file),
                 Why = form["why"].ToString(),
                 TypedOutOf = form["outOf"].ToString(),
             }),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, form, errors, cancellationToken),
-            _ => TypedResults.NotFound(),
+            FormErrors errors => await PageAsync(http, id, assignment, access, works, form, errors, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -99,10 +99,10 @@ internal static class GradeImportPages
         decimal? outOf = OutOf(form, PreviewedMaximumField) ?? OutOf(form);
         return await import.HandleAsync(http.User, id, assignment, new(chosen, outOf, form["why"]), cancellationToken) switch
         {
-            { Value: { } imported } => new SeeOther(
+            ImportedGrades imported => new SeeOther(
                 string.Create(CultureInfo.InvariantCulture, $"{ClassPages.Address(id)}/grades?imported={imported.Changed}")),
-            { Errors: { } errors } => await PageAsync(http, id, assignment, access, works, form, new FormErrors("", errors.Values.First()), cancellationToken),
-            _ => TypedResults.NotFound(),
+            FormErrors errors => await PageAsync(http, id, assignment, access, works, form, new FormErrors("", errors.Values.First()), cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 

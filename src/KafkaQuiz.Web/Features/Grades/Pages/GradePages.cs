@@ -62,18 +62,18 @@ internal static class GradePages
         await decide.HandleAsync(http.User, id, assignment, member, Read(form.Changes()), cancellationToken) switch
         {
             // Whoever uses the keyboard goes on at the result, which is read out.
-            { Value: not null } => new SeeOther($"{http.Request.Path}#{WorkPage.Result}"),
-            { Errors: { } errors } => new LateResult(() => WorkAsync(http, id, assignment, member, work, details, form, errors)),
-            _ => TypedResults.NotFound(),
+            Data.Classes.AssignmentStanding => new SeeOther($"{http.Request.Path}#{WorkPage.Result}"),
+            FormErrors errors => new LateResult(() => WorkAsync(http, id, assignment, member, work, details, form, errors)),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> ExcuseAsync(
         HttpContext http, Guid id, Guid member, ExcuseEarlier excuse, LearnerPages learners, CancellationToken cancellationToken) =>
         await excuse.HandleAsync(http.User, id, member, cancellationToken) switch
         {
-            { IsDone: true } => new SeeOther($"{ClassPages.Address(id)}/members/{member}"),
-            { Errors: { } errors } => await learners.ListAsync(http, id, errors),
-            _ => TypedResults.NotFound(),
+            int => new SeeOther($"{ClassPages.Address(id)}/members/{member}"),
+            FormErrors errors => await learners.ListAsync(http, id, errors),
+            Missing => TypedResults.NotFound(),
         };
 
     /// <summary>What the fields of the form say of a decision that is in force.</summary>
@@ -122,9 +122,9 @@ internal static class GradePages
         string typed = form["minutes"].ToString();
         return await reopen.HandleAsync(http.User, id, attempt, new(Number(typed, "분")), cancellationToken) switch
         {
-            { Value: { } opened } => new SeeOther($"{ClassPages.Address(id)}/assignments/{opened.AssignmentId}/members/{opened.MemberId}#{WorkPage.Result}"),
-            { Errors: { } errors } => await AnswersAsync(http, id, attempt, work, typed, errors, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Classes.AssignedAttempt opened => new SeeOther($"{ClassPages.Address(id)}/assignments/{opened.AssignmentId}/members/{opened.MemberId}#{WorkPage.Result}"),
+            FormErrors errors => await AnswersAsync(http, id, attempt, work, typed, errors, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 }

@@ -75,7 +75,7 @@ internal sealed class PreviewRegrade(
     /// <param name="cancellationToken">Ends the reading.</param>
     public async Task<ClassAnswer<RegradePreview>> HandleAsync(ClaimsPrincipal user, RegradeForm form, int? page, CancellationToken cancellationToken)
     {
-        if (!await access.MayAsync(user, form.Class, cancellationToken)) return default;
+        if (!await access.MayAsync(user, form.Class, cancellationToken)) return new Missing();
         var content = await contents.ForFormAsync(user, form, cancellationToken);
         var run = new RegradeRun { At = DateTimeOffset.MaxValue };
         if (form.Fill(run, content) is { Count: > 0 } errors) return errors;

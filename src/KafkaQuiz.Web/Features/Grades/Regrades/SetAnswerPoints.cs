@@ -45,7 +45,7 @@ internal sealed class SetAnswerPoints(
     public async Task<ClassAnswer<AnswerPointsView>> HandleAsync(
         ClaimsPrincipal user, Guid attempt, int position, AnswerPointsForm form, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, attempt, position, cancellationToken) is not { } view) return default;
+        if (await FindAsync(user, attempt, position, cancellationToken) is not { } view) return new Missing();
         var errors = new FormErrors();
         var parsed = ParseShare(form.Points, view.Item, errors);
         if (string.IsNullOrWhiteSpace(form.Points)) errors["points"] = T("점수를 입력해 주세요.", "Enter the points.");
@@ -68,7 +68,7 @@ internal sealed class SetAnswerPoints(
     public async Task<ClassAnswer<AnswerPointsView>> WithdrawAsync(
         ClaimsPrincipal user, Guid attempt, int position, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, attempt, position, cancellationToken) is not { } view) return default;
+        if (await FindAsync(user, attempt, position, cancellationToken) is not { } view) return new Missing();
         return await ChangeAsync(
             view, (state, answer) => grades.WithdrawOverrideAsync(state, answer, user.UserId(), time.GetUtcNow()), cancellationToken);
     }
@@ -95,7 +95,7 @@ internal sealed class SetAnswerPoints(
                 return answer.LearnerId;
             },
             cancellationToken);
-        if (learner is null) return default;
+        if (learner is null) return new Missing();
 
         return view;
     }

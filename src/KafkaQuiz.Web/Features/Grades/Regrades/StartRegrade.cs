@@ -21,7 +21,7 @@ internal sealed class StartRegrade(
 {
     public async Task<ClassAnswer<RegradeRun>> HandleAsync(ClaimsPrincipal user, RegradeForm form, CancellationToken cancellationToken)
     {
-        if (!await access.MayAsync(user, form.Class, cancellationToken)) return default;
+        if (!await access.MayAsync(user, form.Class, cancellationToken)) return new Missing();
         var content = await contents.ForFormAsync(user, form, cancellationToken);
         var now = time.GetUtcNow();
         var run = new RegradeRun { Id = form.Id ?? Guid.CreateVersion7(now), By = user.UserId(), At = now, TouchedAt = now };

@@ -18,7 +18,7 @@ internal sealed class UndoRegrade(RegradeAccess access, KafkaQuizDbContext datab
     public async Task<ClassAnswer<RegradeRun>> HandleAsync(ClaimsPrincipal user, Guid id, CancellationToken cancellationToken)
     {
         var run = await database.Set<RegradeRun>().AsNoTracking().SingleOrDefaultAsync(one => one.Id == id, cancellationToken);
-        if (run is null || !await access.MayAsync(user, run.ClassId, cancellationToken)) return default;
+        if (run is null || !await access.MayAsync(user, run.ClassId, cancellationToken)) return new Missing();
         var (by, now) = (user.UserId(), time.GetUtcNow());
         await writer.WriteAsync(state => StoreAsync(state, run, by, now), cancellationToken);
         await runner.BeginAsync(id, cancellationToken);

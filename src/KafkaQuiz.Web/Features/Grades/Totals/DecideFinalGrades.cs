@@ -43,7 +43,7 @@ internal sealed class DecideFinalGrades(
         async Task<ClassAnswer<Classroom>> AddOverrideAsync(ClassSeat seat)
         {
             var table = await reader.ReadUnrankedAsync(seat, memberId, cancellationToken);
-            if (table.Rows.FirstOrDefault(found => found.Entry.Member.Id == memberId) is not { } row) return default;
+            if (table.Rows.FirstOrDefault(found => found.Entry.Member.Id == memberId) is not { } row) return new Missing();
             if (GradeLock.Check(seat.Class) is { } locked) return locked;
             if (row.Entry.Member.ErasedAt is not null) return ChangeMember.Erased();
 

@@ -15,7 +15,7 @@ internal sealed class FinalGradeLog(ClassAccess access, KafkaQuizDbContext datab
     public async Task<ClassAnswer<Classroom>> ChangeAsync(
         ClaimsPrincipal user, Guid classId, Func<ClassSeat, Task<ClassAnswer<Classroom>>> change, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         return await database.InOneTransactionAsync(
             async () =>
             {

@@ -40,7 +40,7 @@ internal sealed class SetCategories(ClassAccess access, KafkaQuizDbContext datab
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, IReadOnlyList<CategoryInput> inputs, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         var used = inputs.Where(input => !input.IsEmpty).ToList();
         var categories = new List<GradeCategory>();
         if (Parse(used, categories) is { } problem) return new FormErrors("", problem);

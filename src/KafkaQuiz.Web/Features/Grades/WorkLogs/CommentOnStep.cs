@@ -22,7 +22,7 @@ internal sealed class CommentOnStep(ReadAssignedLog logs, KafkaQuizDbContext dat
         ClaimsPrincipal user, LogAddress address, StepCommentForm form, CancellationToken cancellationToken)
     {
         var found = await logs.HandleAsync(user, address, form.Session, new LogPosition(form.Step, null), cancellationToken);
-        if (found?.Log is not { } log || log.Run.Session.Id != form.Session || log.Selected?.Number != form.Step) return default;
+        if (found?.Log is not { } log || log.Run.Session.Id != form.Session || log.Selected?.Number != form.Step) return new Missing();
 
         string text = Remark.Read(form.Text);
         if (Remark.Fault(text, WorkLogComment.MaxLength) is { } fault) return new FormErrors("text", fault);

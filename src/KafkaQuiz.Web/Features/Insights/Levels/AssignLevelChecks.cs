@@ -34,7 +34,7 @@ internal sealed class AssignLevelChecks(ClassAccess access, KafkaQuizDbContext d
     public async Task<ClassAnswer<Classroom>> HandleAsync(
         ClaimsPrincipal user, Guid classId, LevelDatesForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
 
         var errors = new FormErrors();
         var before = Parse(classroom, LevelPhase.Before, form.BeforeFrom, form.BeforeUntil, errors);

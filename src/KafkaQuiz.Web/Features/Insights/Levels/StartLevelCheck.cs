@@ -29,7 +29,7 @@ internal sealed class StartLevelCheck(KafkaQuizDbContext database, ClassAccess a
 
         var round = await database.Set<LevelRound>().AsNoTracking().SingleOrDefaultAsync(row => row.Id == roundId, cancellationToken);
         var seat = round is null ? null : await access.FindAsync(user, round.ClassId, ClassAct.Work, cancellationToken);
-        if (seat is null || !MayTakePart(seat)) return default;
+        if (seat is null || !MayTakePart(seat)) return new Missing();
 
         if (round!.IsOpen(time.GetUtcNow())) return await FindOrAddAsync(learner, roundId, cancellationToken);
         if (await FindAsync(learner, roundId, cancellationToken) is { } begun) return begun;

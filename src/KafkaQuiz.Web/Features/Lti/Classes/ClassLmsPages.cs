@@ -44,7 +44,7 @@ internal static class ClassLmsPages
         HttpContext http, Guid id, ManageClassLms manage, ReadClassLms lms, CancellationToken cancellationToken)
     {
         var answer = await manage.SyncRosterAsync(http.User, id, cancellationToken);
-        if (answer.Value is { } outcome)
+        if (answer is Roster.RosterOutcome outcome)
             return new SeeOther(
                 string.Create(CultureInfo.InvariantCulture, $"{Address(id)}?done=roster&added={outcome.Added}&removed={outcome.Removed}"));
         return await ShowRefusalAsync(http, id, answer.Errors, lms, cancellationToken);

@@ -27,7 +27,7 @@ internal sealed class ManageClassLms(
     /// <summary>Synchronises the rosters of all linked courses now.</summary>
     public async Task<ClassAnswer<RosterOutcome>> SyncRosterAsync(ClaimsPrincipal user, Guid classId, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         if (seat.Class.GradesLocked)
         {
             return new FormErrors("", T(
@@ -39,9 +39,9 @@ internal sealed class ManageClassLms(
         var failures = new List<string>();
         foreach (var course in await Courses(classId).AsNoTracking().OrderBy(row => row.CreatedAt).ToListAsync(cancellationToken))
         {
-            var (outcome, errors) = await roster.SyncAsync(course, cancellationToken);
-            if (outcome is not null) total = new RosterOutcome(total.Added + outcome.Added, total.Removed + outcome.Removed);
-            if (errors is not null) failures.Add($"{course.Title}: {errors[""]}");
+            var synced = await roster.SyncAsync(course, cancellationToken);
+            if (synced is RosterOutcome outcome) total = new RosterOutcome(total.Added + outcome.Added, total.Removed + outcome.Removed);
+            if (synced is FormErrors errors) failures.Add($"{course.Title}: {errors[""]}");
         }
 
         if (failures.Count > 0) return new FormErrors("", string.Join(' ', failures));
@@ -132,10 +132,10 @@ internal sealed class ManageClassLms(
     /// <summary>Ends the link. Members and grades stay, here and in the LMS.</summary>
     public async Task<ClassAnswer<Guid>> UnlinkAsync(ClaimsPrincipal user, Guid classId, Guid courseId, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         var course = Courses(classId).Where(row => row.Id == courseId);
         if (await longWrites.CheckUnlinkingAsync(course, seat.Class, cancellationToken) is { } refusal) return refusal;
-        if (await course.ExecuteDeleteAsync(cancellationToken) == 0) return default;
+        if (await course.ExecuteDeleteAsync(cancellationToken) == 0) return new Missing();
         return courseId;
     }
 

@@ -30,8 +30,8 @@ internal sealed class ContentPicker(PickContent pick, LaunchRefusals refusals, T
             if (form.ContainsKey("cancel")) return await RespondAsync(http, launch, []);
             selection = new([.. form["item"].OfType<string>().Distinct()], form["quizCategory"].ToString(), form["labCategory"].ToString());
             var answer = await pick.HandleAsync(http.User, launch, mayAssign, selection, http.RequestAborted);
-            if (answer.Value is { } picked) return await RespondAsync(http, launch, picked);
-            errors = answer.Errors!;
+            if (answer is List<PickedContent> picked) return await RespondAsync(http, launch, picked);
+            errors = answer.Errors ?? [];
         }
 
         return new RazorComponentResult<PickContentPage>(new

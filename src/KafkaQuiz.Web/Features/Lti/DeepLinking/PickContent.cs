@@ -93,8 +93,8 @@ internal sealed class PickContent(KafkaQuizDbContext database, CurrentCourse cou
                     Category = selection.GetCategory(value),
                 };
                 var added = await edit.HandleAsync(user, classroom.Id, null, form, cancellationToken);
-                if (added.Value is null) return new FormErrors("", string.Join(' ', (added.Errors ?? []).Values));
-                assignment = added.Value;
+                if (added is not Assignment created) return new FormErrors("", string.Join(' ', (added.Errors ?? []).Values));
+                assignment = created;
             }
 
             picked.Add(new(assignment is null ? classroom.Name : AssignmentTexts.Title(assignment, course.Content), assignment));

@@ -39,7 +39,7 @@ internal sealed class LinkCourse(
         // The form was sent twice, or a colleague was quicker.
         if (await launches.IsLinkedAsync(launch, cancellationToken)) return [];
         var chosen = await ChooseClassAsync(user, choice, cancellationToken);
-        if (chosen.Value is not { } classroom) return chosen.Errors ?? new("", T("수업을 선택해 주세요.", "Choose a class."));
+        if (chosen is not Classroom classroom) return chosen.Errors ?? new("", T("수업을 선택해 주세요.", "Choose a class."));
 
         var now = time.GetUtcNow();
         database.Add(new LtiCourse
@@ -65,11 +65,11 @@ internal sealed class LinkCourse(
         ClaimsPrincipal user, CourseChoice choice, CancellationToken cancellationToken)
     {
         if (choice.Choice == "new") return await create.HandleAsync(user, new ClassForm(choice.Name, choice.Term, null), cancellationToken);
-        if (choice.ClassId is not { } id) return default;
+        if (choice.ClassId is not { } id) return new Missing();
         if (choice.Choice == "copy") return await CopyAsync(user, id, choice, cancellationToken);
 
         var seat = choice.Choice == "existing" ? await access.FindAsync(user, id, ClassAct.Manage, cancellationToken) : null;
-        if (seat is null || seat.Class.ArchivedAt is not null) return default;
+        if (seat is null || seat.Class.ArchivedAt is not null) return new Missing();
         return seat.Class;
     }
 
@@ -79,7 +79,7 @@ internal sealed class LinkCourse(
     {
         var form = new CopyForm(choice.Name, choice.Term, null, choice.NewFirstDay);
         var copied = await copy.HandleAsync(user, originalId, form, cancellationToken);
-        if (copied.Value is not { } classroom) return copied;
+        if (copied is not Classroom classroom) return copied;
 
         var now = time.GetUtcNow();
         var opened = database.Set<Assignment>().Where(row => row.ClassId == classroom.Id && (row.OpensAt == null || row.OpensAt <= now));

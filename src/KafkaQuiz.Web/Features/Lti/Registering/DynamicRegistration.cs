@@ -83,7 +83,7 @@ internal sealed class DynamicRegistration(
             AuthorizationServer = isCanvas ? null : platform.MemberText("authorization_server"),
         };
         var saved = await registrations.SaveAsync(null, form, CancellationToken.None);
-        return saved.Errors is { } errors ? Unusable(string.Join(' ', errors.Select(error => $"{error.Key}: {error.Value}"))) : null;
+        return saved is FormErrors errors ? Unusable(string.Join(' ', errors.Select(error => $"{error.Key}: {error.Value}"))) : null;
     }
 
     private async Task<(JsonElement Answer, LtiProblem? Problem)> CallAsync(

@@ -39,7 +39,7 @@ internal sealed class ManageRegistrations(
     public async Task<ClassAnswer<RegisteredLms>> SaveAsync(Guid? id, RegistrationForm form, CancellationToken cancellationToken)
     {
         var saved = await database.InOneTransactionAsync(() => WriteAsync(id, form, cancellationToken), cancellationToken);
-        if (saved.Value is { } lms) log.LogWarning("The LMS registration {Registration} was saved", lms.Id);
+        if (saved is RegisteredLms lms) log.LogWarning("The LMS registration {Registration} was saved", lms.Id);
         return saved;
     }
 
@@ -49,7 +49,7 @@ internal sealed class ManageRegistrations(
         async () =>
         {
             var row = database.Set<LtiRegistration>().Where(known => known.Id == id);
-            if (await row.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } registration) return default;
+            if (await row.AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } registration) return new Missing();
             if (registration.DisabledAt is null)
                 return new FormErrors("", T("사용 중인 등록은 삭제할 수 없습니다. 먼저 연동을 끄세요.", "The registration is in use. Turn it off first."));
 
@@ -70,7 +70,7 @@ internal sealed class ManageRegistrations(
         var registration = id is null
             ? new LtiRegistration { Id = Guid.CreateVersion7(now), CreatedAt = now }
             : await registrations.SingleOrDefaultAsync(row => row.Id == id, cancellationToken);
-        if (registration is null) return default;
+        if (registration is null) return new Missing();
         if (form.Fill(registration) is { Count: > 0 } errors) return errors;
 
         bool isTaken = await registrations.AnyAsync(

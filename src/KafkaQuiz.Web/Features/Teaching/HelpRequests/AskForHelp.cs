@@ -55,7 +55,7 @@ internal sealed class AskForHelp(
     public async Task<ClassAnswer<LabRun>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid session, HelpForm form, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, session, cancellationToken) is not (var run, var labs)) return default;
+        if (await FindAsync(user, classId, session, cancellationToken) is not (var run, var labs)) return new Missing();
         var now = time.GetUtcNow();
         if (labs.Find(lab => lab.IsOpen(now)) is not { } open)
             return new FormErrors("", T("과제가 열려 있을 때만 도움을 요청할 수 있습니다.", "You can ask for help only while the assignment is open."));
@@ -81,7 +81,7 @@ internal sealed class AskForHelp(
     public async Task<ClassAnswer<LabRun>> WithdrawAsync(
         ClaimsPrincipal user, Guid classId, Guid session, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, classId, session, cancellationToken) is not (var run, var labs)) return default;
+        if (await FindAsync(user, classId, session, cancellationToken) is not (var run, var labs)) return new Missing();
         await HelpThreads.CloseAsync(threads.Find(labs[0].Member.Id, run.Session.LabId), time.GetUtcNow(), cancellationToken);
         return run;
     }

@@ -23,7 +23,7 @@ internal sealed class ReplyToHelp(ClassAccess access, HelpThreads threads, Kafka
     public async Task<ClassAnswer<Guid>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid member, HelpReplyForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync(
             () => ReplyAsync(user.UserId(), classId, member, form, cancellationToken), cancellationToken);
     }
@@ -39,7 +39,7 @@ internal sealed class ReplyToHelp(ClassAccess access, HelpThreads threads, Kafka
             join assignment in database.Set<Assignment>() on request.AssignmentId equals assignment.Id
             select new { request.Id, request.AskedAt, request.SessionId, learner.UserId, Lab = assignment.Scope })
             .SingleOrDefaultAsync(cancellationToken);
-        if (answered is null) return default;
+        if (answered is null) return new Missing();
 
         string text = Remark.Read(form.Text);
         if (text.Length == 0 && form.WithoutReply != true) return new FormErrors("text", T("답변을 입력해 주세요.", "Write a reply."));

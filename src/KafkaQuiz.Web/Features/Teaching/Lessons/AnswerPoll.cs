@@ -21,7 +21,7 @@ internal sealed class AnswerPoll(ReadOwnLesson lessons, IDurableWriter writer, T
     public async Task<ClassAnswer<bool>> HandleAsync(
         Guid learner, Guid classId, Guid? pollId, Response response, CancellationToken cancellationToken)
     {
-        if (await lessons.HandleAsync(learner, classId, cancellationToken) is not { } own) return default;
+        if (await lessons.HandleAsync(learner, classId, cancellationToken) is not { } own) return new Missing();
         if (own.Poll is not { } poll || poll.Id != pollId) return Closed;
 
         // A retry whose first reply was lost succeeds even after the poll has closed.

@@ -28,7 +28,7 @@ internal sealed class LeadLesson(
     public async Task<ClassAnswer<Lesson>> HandleAsync(
         ClaimsPrincipal user, Guid classId, LessonCommand command, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         if (FindObstacle(seat.Class) is { } over) return over;
 
         string target = command.Target ?? "";
@@ -84,7 +84,7 @@ internal sealed class LeadLesson(
     private async Task<ClassAnswer<Lesson>> ReopenAsync(ClaimsPrincipal user, ClassSeat seat, Guid? id, CancellationToken cancellationToken)
     {
         var answer = await reopen.HandleAsync(user, seat, id, cancellationToken);
-        if (answer.Value is not { } work) return answer.Errors ?? Unavailable;
+        if (answer is not Assignment work) return answer.Errors ?? Unavailable;
 
         bool isLab = work.Kind == AssignmentKind.Lab;
         if (isLab && !(await catalog.ListLabsAsync(seat.Class.Id, cancellationToken)).Exists(lab => lab.Id == work.Scope)) return Unavailable;

@@ -34,7 +34,7 @@ internal sealed class PlayScene(
     public async Task<ClassAnswer<Lesson>> HandleAsync(
         ClaimsPrincipal user, Guid classId, SceneCommand command, Guid? sent, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Oversee, cancellationToken) is not { } seat) return new Missing();
         if (LeadLesson.FindObstacle(seat.Class) is { } over) return over;
         if (playgrounds.FindScene(command.Scene) is not { } scene)
             return new FormErrors("scene", T("없는 장면입니다.", "There is no such scene."));

@@ -30,7 +30,7 @@ internal sealed class ReopenWork(LessonCatalog catalog, ChangeDates dates, TimeP
             : calendar.GetEnd(calendar.GetDay(now + LeastTime));
         var edit = new AssignmentDates(work.Id, OpensAt: null, DueAt: null, ClassTime.Write(until, calendar.Zone), ReleaseAt: null);
         var answer = await dates.HandleAsync(user, classId, new(FirstDay: null, [edit]), cancellationToken);
-        if (answer.Errors is { } errors) return new FormErrors("", string.Join(' ', errors.Values));
+        if (answer is FormErrors errors) return new FormErrors("", string.Join(' ', errors.Values));
         return work;
     }
 }

@@ -50,10 +50,10 @@ internal sealed class ApplyPlan(
 
     private async Task<ClassAnswer<int>> ApplyAsync(ClaimsPrincipal user, Guid classId, PlanForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         if (GradeLock.Check(seat.Class) is { } locked) return locked;
         if (await longWrites.CheckAsync(seat.Class, cancellationToken) is { } duringExam) return duringExam;
-        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return default;
+        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return new Missing();
         var errors = new FormErrors();
         if (PlanPreview.Create(schedule, form.Plan, form.FirstDay, course.Content, errors) is not { } preview) return errors;
         if (schedule.Assignments.Count > 0 && form.Existing is not (PlanForm.Keep or PlanForm.Replace))
@@ -79,14 +79,15 @@ internal sealed class ApplyPlan(
                 work = work with { ClosesAt = ClassTime.Write(lateUntil, calendar.Zone) };
             var answer = await assignments.HandleAsync(user, classId, null, work, cancellationToken);
             if (answer.Errors?.Of("category") is not null) return AskForCategory(planned.Item.Category.Title.Shown());
-            if (answer.Errors is not null) return Explain(planned.Title, answer.Errors);
-            created.Add((planned.Item, answer.Value!));
+            if (answer is FormErrors errors) return Explain(planned.Title, errors);
+            if (answer is not Assignment assignment) return new Missing();
+            created.Add((planned.Item, assignment));
         }
 
         if (!keeps)
         {
             var answer = await rules.HandleAsync(user, classId, ToRule(preview.Plan, created, calendar.Zone), cancellationToken);
-            if (answer.Errors is not null) return Explain(preview.Plan.Title.Shown(), answer.Errors);
+            if (answer is FormErrors errors) return Explain(preview.Plan.Title.Shown(), errors);
 
             // A plan knows nothing of the class's own notes, and learners can read only those that are on the list.
             var ownNotes = schedule.Items.Where(item => item.Part is { IsOwnNote: true }).Select(item => item.Key);
@@ -119,7 +120,7 @@ internal sealed class ApplyPlan(
         foreach (var assignment in schedule.Assignments)
         {
             var answer = await assignments.DeleteAsync(user, classId, assignment.Id, cancellationToken);
-            if (answer.Errors is not null) return Explain(AssignmentTexts.Title(assignment, course.Content), answer.Errors);
+            if (answer is FormErrors errors) return Explain(AssignmentTexts.Title(assignment, course.Content), errors);
         }
 
         var inputs = plan.Categories.Select(category =>

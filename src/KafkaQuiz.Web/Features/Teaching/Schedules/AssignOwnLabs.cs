@@ -32,7 +32,7 @@ internal sealed class AssignOwnLabs(ReadSchedule reader, EditAssignment assignme
         foreach (var lab in added)
         {
             var answer = await assignments.HandleAsync(user, classroom.Id, null, undated with { What = lab.Key }, cancellationToken);
-            if (answer.Errors is { } errors) return new FormErrors("items", string.Join(' ', errors.Values));
+            if (answer is FormErrors errors) return new FormErrors("items", string.Join(' ', errors.Values));
         }
 
         return await reader.ReadAsync(schedule.Seat, cancellationToken);

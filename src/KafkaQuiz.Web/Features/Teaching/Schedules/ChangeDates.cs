@@ -49,7 +49,7 @@ internal sealed class ChangeDates(ClassAccess access, EditAssignment assignments
     /// <summary>The same inside the caller's transaction, which has to be rolled back after an error.</summary>
     public async Task<ClassAnswer<int>> ChangeAsync(ClaimsPrincipal user, Guid classId, DatesForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         if (GradeLock.Check(seat.Class) is { } locked) return locked;
         var edits = (form.Assignments ?? []).Where(dates => !AssignmentDates.IsEmpty(dates)).ToList();
         // One assignment can always be changed: it may be the running exam.

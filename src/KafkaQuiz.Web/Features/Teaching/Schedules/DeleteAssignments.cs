@@ -26,7 +26,7 @@ internal sealed class DeleteAssignments(EditAssignment assignments, KafkaQuizDbC
         {
             var answer = await assignments.DeleteAsync(user, classId, id, cancellationToken);
             if (answer.IsDone) deleted++;
-            else if (answer.Errors is { } refusal) errors[ChangeDates.Field(id, "delete")] = string.Join(' ', refusal.Values);
+            else if (answer is FormErrors refusal) errors[ChangeDates.Field(id, "delete")] = string.Join(' ', refusal.Values);
         }
 
         if (errors.Count == 0) return deleted;

@@ -26,9 +26,9 @@ internal sealed class EditWorkList(
     private async Task<ClassAnswer<int>> EditAsync(
         ClaimsPrincipal user, Guid classId, DatesForm form, ListSettings settings, CancellationToken cancellationToken)
     {
-        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } before) return default;
+        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } before) return new Missing();
         var withOwnLabs = await ownLabs.HandleAsync(user, before, form.Items ?? [], cancellationToken);
-        if (withOwnLabs.Value is not { } schedule) return withOwnLabs.Errors!;
+        if (withOwnLabs is not ClassSchedule schedule) return withOwnLabs.ToRefusal<int>();
 
         var errors = new FormErrors();
         var draft = new RuleDraft(schedule, course.Content.Course.Completion.ChapterPass * 100);

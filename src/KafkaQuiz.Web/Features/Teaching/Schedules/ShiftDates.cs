@@ -38,11 +38,11 @@ internal sealed class ShiftDates(
 
     private async Task<ClassAnswer<int>> ShiftAsync(ClaimsPrincipal user, Guid classId, ShiftForm form, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { Class: var classroom }) return new Missing();
         var errors = new FormErrors();
         if (DateShift.Parse(form, classroom, errors) is not { } shift) return errors;
         if (await longWrites.CheckAsync(classroom, cancellationToken) is { } examRunning) return examRunning;
-        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return default;
+        if (await reader.HandleAsync(user, classId, cancellationToken) is not { } schedule) return new Missing();
 
         var calendar = new ClassCalendar(classroom);
         string? firstDay = shift.Move(classroom.TermStartsAt) is { } start ? ClassCalendar.WriteDay(calendar.GetDay(start)) : null;

@@ -12,30 +12,20 @@ namespace KafkaQuiz.Web.Platform.Markdown.Figures;
 /// </summary>
 internal static class FigureHtml
 {
-    public static string Of(Figure figure)
+    public static string Of(Figure figure) => figure switch
     {
-        if (figure is StepsFigure steps)
-            return Steps(steps);
-        var html = new StringBuilder();
-        string kind = figure switch { LogFigure => "log", BoxesFigure => "boxes", FlowFigure => "flow", BarsFigure => "bars" };
-        html.Append(CultureInfo.InvariantCulture, $"<figure class=\"drawn {kind}\"><div role=\"img\" aria-label=\"{Text(figure.Alt)}\"{(figure is FlowFigure or LogFigure ? " tabindex=\"0\"" : "")}>");
-        switch (figure)
-        {
-            case LogFigure log:
-                foreach (var row in log.Rows)
-                    Log(html, row);
-                break;
-            case BoxesFigure boxes:
-                Boxes(html, boxes);
-                break;
-            case FlowFigure flow:
-                FlowSvg.Draw(html, flow);
-                break;
-            case BarsFigure bars:
-                Bars(html, bars);
-                break;
-        }
+        StepsFigure steps => Steps(steps),
+        LogFigure log => Drawn(figure, "log", html => log.Rows.ToList().ForEach(row => Log(html, row))),
+        BoxesFigure boxes => Drawn(figure, "boxes", html => Boxes(html, boxes)),
+        FlowFigure flow => Drawn(figure, "flow", html => FlowSvg.Draw(html, flow)),
+        BarsFigure bars => Drawn(figure, "bars", html => Bars(html, bars)),
+    };
 
+    private static string Drawn(Figure figure, string kind, Action<StringBuilder> draw)
+    {
+        string focus = figure is FlowFigure or LogFigure ? " tabindex=\"0\"" : "";
+        var html = new StringBuilder($"<figure class=\"drawn {kind}\"><div role=\"img\" aria-label=\"{Text(figure.Alt)}\"{focus}>");
+        draw(html);
         return html.Append("</div></figure>").ToString();
     }
 

@@ -10,9 +10,13 @@ internal sealed record Step(IServiceProvider Services, CancellationToken Cancell
     public T Get<T>() where T : notnull => Services.GetRequiredService<T>();
 
     /// <exception cref="StepRefusedException">The use case gave no result.</exception>
-    public static T Require<T>(ClassAnswer<T> answer) => answer.IsDone
-        ? answer.Value!
-        : throw new StepRefusedException($"{typeof(T).Name}: {(answer.Errors is { } errors ? string.Join(' ', errors) : "not found")}");
+    public static T Require<T>(ClassAnswer<T> answer)
+        where T : notnull => answer switch
+        {
+            FormErrors errors => throw new StepRefusedException($"{typeof(T).Name}: {string.Join(' ', errors)}"),
+            Missing => throw new StepRefusedException($"{typeof(T).Name}: not found"),
+            T result => result,
+        };
 }
 
 /// <summary>A use case refused what a simulated person tried.</summary>

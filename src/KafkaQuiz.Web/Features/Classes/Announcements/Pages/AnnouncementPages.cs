@@ -52,9 +52,9 @@ internal static class AnnouncementPages
         var typed = new AnnouncementForm(form["title"], form["text"], form["mail"] == "1");
         return await write.HandleAsync(http.User, id, typed, cancellationToken) switch
         {
-            { Value: { } announced } => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{ClassPages.Address(id)}?{Mailed}={announced.Mailed}")),
-            { Errors: { } errors } => await NewAsync(http, id, access, mail, typed, errors, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Announced announced => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{ClassPages.Address(id)}?{Mailed}={announced.Mailed}")),
+            FormErrors errors => await NewAsync(http, id, access, mail, typed, errors, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -71,9 +71,9 @@ internal static class AnnouncementPages
         HttpContext http, Guid id, Guid announcement, IFormCollection form, WriteAnnouncement write, CancellationToken cancellationToken) =>
         await write.ChangeAsync(http.User, id, announcement, Read(form.Changes()), cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(ClassPages.Address(id)),
-            { Errors: { } errors } => await EditAsync(http, id, announcement, write, Read(form), errors, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Classes.ClassAnnouncement => new SeeOther(ClassPages.Address(id)),
+            FormErrors errors => await EditAsync(http, id, announcement, write, Read(form), errors, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> DeleteAsync(HttpContext http, Guid id, Guid announcement, WriteAnnouncement write, CancellationToken cancellationToken) =>

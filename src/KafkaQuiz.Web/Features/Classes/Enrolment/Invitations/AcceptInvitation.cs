@@ -44,12 +44,12 @@ internal sealed class AcceptInvitation(
 
     public async Task<ClassAnswer<Classroom>> HandleAsync(ClaimsPrincipal user, string code, Agreement agreement, CancellationToken cancellationToken)
     {
-        if (!user.HasAccount() || await FindAsync(user, code, cancellationToken) is not { } place) return default;
+        if (!user.HasAccount() || await FindAsync(user, code, cancellationToken) is not { } place) return new Missing();
         if (place.Invitation.IsMember) return place.Invitation.Class;
         if (agreement.Read(out var fault) is not { } consent) return new FormErrors(Agreement.Field, fault);
         var linked = await database.InOneTransactionAsync(() => LinkAsync(user, code, cancellationToken), cancellationToken);
         if (linked.IsDone) return place.Invitation.Class;
-        if (linked.Errors is not null)
+        if (linked is FormErrors)
         {
             return new FormErrors("", T(
                 "이미 이 수업에 참여하고 있지만 명단과 자동으로 연결할 수 없습니다. 강사에게 승인을 요청하세요.",
@@ -69,7 +69,7 @@ internal sealed class AcceptInvitation(
         if (await join.AddAsync(member, place.Member.Id, cancellationToken)) return place.Invitation.Class;
         // The button was pressed twice, somebody else was quicker, or they have been removed from the class.
         var after = await FindAsync(user, code, cancellationToken);
-        if (after is null) return default;
+        if (after is null) return new Missing();
         return after.Invitation.IsMember ? after.Invitation.Class : JoinClass.Removed();
     }
 
@@ -77,8 +77,8 @@ internal sealed class AcceptInvitation(
     /// <returns>Nothing where the user is not such a member.</returns>
     private async Task<ClassAnswer<RosterChange>> LinkAsync(ClaimsPrincipal user, string code, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, code, cancellationToken) is not { Invitation.IsMember: false, Member: var entry }) return default;
-        if (await OwnMember(entry.ClassId, user.UserId()).AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } own) return default;
+        if (await FindAsync(user, code, cancellationToken) is not { Invitation.IsMember: false, Member: var entry }) return new Missing();
+        if (await OwnMember(entry.ClassId, user.UserId()).AsNoTracking().SingleOrDefaultAsync(cancellationToken) is not { } own) return new Missing();
         return await changes.MergeAsync(entry.ClassId, own.Id, entry.Id, prefersOther: null, user.UserId(), cancellationToken);
     }
 

@@ -40,7 +40,7 @@ internal sealed class InviteMembers(ClassAccess access, KafkaQuizDbContext datab
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<InvitedMembers>> HandleAsync(HttpContext http, Guid classId, IReadOnlyCollection<Guid>? chosen, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(http.User, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(http.User, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         if (seat.Class.ArchivedAt is not null) return Archived();
         if (PublicAddress.ForOthers(settings, http.Request, Path) is not { } site) return new FormErrors("", ForgotPassword.NoAddress);
         var invited = await database.InOneTransactionAsync(() => InviteAsync(seat.Class, http.User.Identity?.Name ?? "", site, chosen, cancellationToken), cancellationToken);

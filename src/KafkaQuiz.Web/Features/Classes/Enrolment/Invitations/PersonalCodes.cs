@@ -39,7 +39,7 @@ internal sealed class PersonalCodes(ClassAccess access, KafkaQuizDbContext datab
     public async Task<ClassAnswer<IssuedCodes>> IssueAsync(
         ClaimsPrincipal user, Guid classId, IReadOnlyCollection<Guid>? chosen, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         if (seat.Class.ArchivedAt is not null) return InviteMembers.Archived();
         return await database.InOneTransactionAsync(() => StoreAsync(seat.Class, chosen, cancellationToken), cancellationToken);
     }

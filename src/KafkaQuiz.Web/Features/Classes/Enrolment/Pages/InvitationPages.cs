@@ -36,9 +36,9 @@ internal static class InvitationPages
         var chosen = form["to"] == Chosen ? LivePages.Members(form) : null;
         return await codes.IssueAsync(http.User, id, chosen, cancellationToken) switch
         {
-            { Value: { } issued } => new RazorComponentResult<PersonalCodesPage>(new { ClassId = id, Issued = issued }),
-            { Errors: { } errors } => await learners.ListAsync(http, id, errors),
-            _ => TypedResults.NotFound(),
+            IssuedCodes issued => new RazorComponentResult<PersonalCodesPage>(new { ClassId = id, Issued = issued }),
+            FormErrors errors => await learners.ListAsync(http, id, errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -48,9 +48,9 @@ internal static class InvitationPages
         var chosen = form["to"] == Chosen ? LivePages.Members(form) : null;
         return await invite.HandleAsync(http, id, chosen, cancellationToken) switch
         {
-            { Value: { } invited } => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{LearnersLink.Details(id)}&invited={invited.Sent}&later={invited.Later}")),
-            { Errors: { } errors } => await learners.ListAsync(http, id, errors),
-            _ => TypedResults.NotFound(),
+            InvitedMembers invited => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{LearnersLink.Details(id)}&invited={invited.Sent}&later={invited.Later}")),
+            FormErrors errors => await learners.ListAsync(http, id, errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -66,8 +66,8 @@ internal static class InvitationPages
     {
         if (!http.User.HasAccount()) return TypedResults.LocalRedirect("/sign-up?returnUrl=" + Uri.EscapeDataString(InviteMembers.Path + Uri.EscapeDataString(code)));
         var joined = await accept.HandleAsync(http.User, code, new(form[Agreement.Field], IsAsked: true), cancellationToken);
-        if (joined.Value is { } classroom) return new SeeOther(ClassPages.Address(classroom.Id));
-        return joined.Errors is { } errors && await accept.FindAsync(http.User, code, cancellationToken) is { } place ? Page(place, code, errors) : NoLongerGood();
+        if (joined is Data.Classes.Classroom classroom) return new SeeOther(ClassPages.Address(classroom.Id));
+        return joined is FormErrors errors && await accept.FindAsync(http.User, code, cancellationToken) is { } place ? Page(place, code, errors) : NoLongerGood();
     }
 
     private static async Task<IResult> SignUpAndAcceptAsync(

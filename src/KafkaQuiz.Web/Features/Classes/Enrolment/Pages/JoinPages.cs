@@ -46,8 +46,8 @@ internal static class JoinPages
     {
         if (!http.User.HasAccount()) return TypedResults.LocalRedirect("/sign-up?returnUrl=" + Uri.EscapeDataString($"/join/{Uri.EscapeDataString(code)}"));
         var joined = await join.HandleAsync(http.User, code, form["studentNumber"], new(form[Agreement.Field], IsAsked: true), cancellationToken);
-        if (joined.Value is { } classroom) return new SeeOther(await landing.HandleAsync(classroom.Id, cancellationToken));
-        return joined.Errors is { } errors && await join.FindAsync(http.User, code, cancellationToken) is { } invitation
+        if (joined is Data.Classes.Classroom classroom) return new SeeOther(await landing.HandleAsync(classroom.Id, cancellationToken));
+        return joined is FormErrors errors && await join.FindAsync(http.User, code, cancellationToken) is { } invitation
             ? ShowErrors(invitation, form, errors)
             : NoSuchCode(code);
     }

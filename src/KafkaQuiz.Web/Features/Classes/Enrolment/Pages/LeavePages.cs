@@ -22,7 +22,7 @@ internal static class LeavePages
         var answer = withdraws ? await leave.WithdrawAsync(http.User, id, cancellationToken) : await leave.HandleAsync(http.User, id, cancellationToken);
         var seat = await leave.FindAsync(http.User, id, cancellationToken);
         if (answer.IsDone) return new SeeOther(seat is null ? "/classes" : ClassPages.Address(id));
-        return answer.Errors is { } errors && seat is not null ? Page(seat, errors) : TypedResults.NotFound();
+        return answer is FormErrors errors && seat is not null ? Page(seat, errors) : TypedResults.NotFound();
     }
 
     private static RazorComponentResult Page(ClassSeat seat, FormErrors errors) => new RazorComponentResult<LeavePage>(new { Seat = seat, Errors = errors }).WithStatus(errors);

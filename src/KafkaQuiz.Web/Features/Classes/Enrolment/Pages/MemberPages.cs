@@ -27,16 +27,16 @@ internal static class MemberPages
         HttpContext http, Guid id, Guid member, IFormCollection form, ChangeMember change, LearnerPages pages, CancellationToken cancellationToken) =>
         await change.HandleAsync(http.User, id, member, ReadMember(form.Changes()), cancellationToken) switch
         {
-            { Value: { } saved } => new SeeOther($"{LearnersLink.Details(id)}&saved={saved.Id}"),
-            { Errors: { } errors } => await pages.ShowAsync(http, id, member, new(LearnerSection.Roster, form, errors)),
-            _ => TypedResults.NotFound(),
+            Data.Classes.ClassMember saved => new SeeOther($"{LearnersLink.Details(id)}&saved={saved.Id}"),
+            FormErrors errors => await pages.ShowAsync(http, id, member, new(LearnerSection.Roster, form, errors)),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> RemoveAsync(
         HttpContext http, Guid id, Guid member, ChangeMember change, LearnerPages pages, CancellationToken cancellationToken)
     {
         var removed = await change.RemoveAsync(http.User, id, member, removed: true, cancellationToken);
-        return removed.Errors is { } errors ? await pages.ListAsync(http, id, errors) : ClassPages.Done(removed, LearnersLink.Details(id));
+        return removed is FormErrors errors ? await pages.ListAsync(http, id, errors) : ClassPages.Done(removed, LearnersLink.Details(id));
     }
 
     private static async Task<IResult> RestoreAsync(HttpContext http, Guid id, Guid member, ChangeMember change, CancellationToken cancellationToken) =>

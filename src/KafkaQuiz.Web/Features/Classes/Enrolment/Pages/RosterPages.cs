@@ -65,9 +65,9 @@ internal static class RosterPages
         var chosen = people.Where(one => one.IsSure || taken.Contains(one.Row.ToString(CultureInfo.InvariantCulture))).Select(one => one.Person).ToList();
         return await import.HandleAsync(http.User, id, chosen, cancellationToken) switch
         {
-            { Value: { } imported } => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{LearnersLink.Details(id)}&added={imported.Added}&updated={imported.Updated}")),
-            { Errors: { } errors } => Page((await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken))!, new FormErrors("", errors.Values.First())),
-            _ => TypedResults.NotFound(),
+            ImportedRoster imported => new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{LearnersLink.Details(id)}&added={imported.Added}&updated={imported.Updated}")),
+            FormErrors errors => Page((await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken))!, new FormErrors("", errors.Values.First())),
+            Missing => TypedResults.NotFound(),
         };
     }
 

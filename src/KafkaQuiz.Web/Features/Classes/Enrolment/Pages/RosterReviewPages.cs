@@ -32,7 +32,7 @@ internal static class RosterReviewPages
         var shown = form["members"].ToString().Split(' ').Select(ParseId).ToHashSet();
         var identified = form["identified"].Select(ParseClaim).ToHashSet();
         var answer = await roster.ApproveAsync(http.User, id, shown, identified, cancellationToken);
-        if (answer.Value is { } done) return new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{Address(id)}?approved={done.Approved}"));
+        if (answer is ApprovedClaims done) return new SeeOther(string.Create(CultureInfo.InvariantCulture, $"{Address(id)}?approved={done.Approved}"));
         return await RefuseAsync(http.User, id, form, answer.Errors, roster, cancellationToken);
     }
 
@@ -77,7 +77,8 @@ internal static class RosterReviewPages
         }).WithStatus(problem);
     }
 
-    private static (bool IsDone, FormErrors? Errors) Outcome<T>(ClassAnswer<T> answer) => (answer.IsDone, answer.Errors);
+    private static (bool IsDone, FormErrors? Errors) Outcome<T>(ClassAnswer<T> answer)
+        where T : notnull => (answer.IsDone, answer.Errors);
 
     private static IdentifiedClaim ParseClaim(string? text) =>
         text?.Split(' ') is [var member, var entry] ? new(ParseId(member), ParseId(entry)) : new(Guid.Empty, Guid.Empty);

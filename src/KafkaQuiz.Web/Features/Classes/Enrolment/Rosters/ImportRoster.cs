@@ -153,7 +153,7 @@ internal sealed class ImportRoster(
     public async Task<ClassAnswer<ImportedRoster>> HandleAsync(
         ClaimsPrincipal user, Guid classId, IReadOnlyList<RosterEntry> people, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
         // A body may leave out what its type promises.
         if (people is null || people.Any(person => person is null))
             return new FormErrors("people", T("명단에 추가할 학습자를 people에 입력해 주세요.", "List the people for the roster in “people”."));

@@ -80,14 +80,14 @@ internal sealed class ReviewRoster(
         ClaimsPrincipal user, Guid classId, IReadOnlyCollection<Guid>? chosen, IReadOnlyCollection<IdentifiedClaim> identified,
         CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         var claims = new RosterReview(await members.OfAsync(classId, cancellationToken)).Claims;
         int approved = 0;
         // A transaction for each, so that learners' answers do not wait for a whole class.
         foreach (var claim in claims.Where(claim => IsProved(claim) || IsIdentified(claim)))
         {
             var answer = await database.InOneTransactionAsync(() => ApproveAsync(user.UserId(), claim, cancellationToken), cancellationToken);
-            if (answer.Errors is { } errors && !errors.ContainsKey(RosterChanges.KeepField)) return errors;
+            if (answer is FormErrors errors && !errors.ContainsKey(RosterChanges.KeepField)) return errors;
             if (answer.IsDone) approved++;
         }
 
@@ -131,7 +131,7 @@ internal sealed class ReviewRoster(
     private async Task<ClassAnswer<RosterChange>> ChangeAsync(
         ClaimsPrincipal user, Guid classId, Func<Task<ClassAnswer<RosterChange>>> change, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is null) return new Missing();
         return await database.InOneTransactionAsync(change, cancellationToken);
     }
 
@@ -142,7 +142,7 @@ internal sealed class ReviewRoster(
         // Somebody may have taken the entry, or linked the account, since the claims were read.
         int unchanged = await database.Set<ClassMember>().CountAsync(
             member => (member.Id == account.Id && member.IsUnverified) || (member.Id == entryId && member.UserId == null), cancellationToken);
-        if (unchanged < 2) return default;
+        if (unchanged < 2) return new Missing();
         return await changes.MergeAsync(account.ClassId, account.Id, entryId, prefersOther: null, by, cancellationToken);
     }
 }

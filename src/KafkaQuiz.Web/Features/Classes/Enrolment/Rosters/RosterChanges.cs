@@ -31,7 +31,7 @@ internal sealed class RosterChanges(
     public async Task<ClassAnswer<RosterChange>> MergeAsync(
         Guid classId, Guid memberId, Guid otherId, bool? prefersOther, Guid by, CancellationToken cancellationToken)
     {
-        if (await ReadPairAsync(classId, memberId, otherId, cancellationToken) is not [var member, var other]) return default;
+        if (await ReadPairAsync(classId, memberId, otherId, cancellationToken) is not [var member, var other]) return new Missing();
         var edit = member.UserId is null && other.UserId is not null
             ? RosterEdits.Merge(other, member, _ => !prefersOther, time.GetUtcNow())
             : RosterEdits.Merge(member, other, _ => prefersOther, time.GetUtcNow());
@@ -44,7 +44,7 @@ internal sealed class RosterChanges(
 
     public async Task<ClassAnswer<RosterChange>> SwapAsync(Guid classId, Guid memberId, Guid otherId, Guid by, CancellationToken cancellationToken)
     {
-        if (await ReadPairAsync(classId, memberId, otherId, cancellationToken) is not [var member, var other]) return default;
+        if (await ReadPairAsync(classId, memberId, otherId, cancellationToken) is not [var member, var other]) return new Missing();
         if (member.UserId is null && other.UserId is null)
             return new FormErrors("", T("둘 다 아직 참여하지 않아 맞바꿀 계정이 없습니다.", "Neither has joined yet, so there is no account to swap."));
         if (member.Identity.IsUnverified || other.Identity.IsUnverified)
@@ -64,7 +64,7 @@ internal sealed class RosterChanges(
 
     public async Task<ClassAnswer<RosterChange>> SplitAsync(Guid classId, Guid memberId, Guid by, CancellationToken cancellationToken)
     {
-        if (await records.ReadAsync(classId, memberId, cancellationToken) is not { IsEnrolled: true } member) return default;
+        if (await records.ReadAsync(classId, memberId, cancellationToken) is not { IsEnrolled: true } member) return new Missing();
         if (member.UserId is null || member.Identity.IsUnverified || member.Identity is { Name: "", Number: "", Email: "" })
         {
             return new FormErrors("", T(
@@ -78,7 +78,7 @@ internal sealed class RosterChanges(
     public async Task<ClassAnswer<RosterChange>> UndoAsync(Guid classId, Guid changeId, Guid by, CancellationToken cancellationToken)
     {
         var changes = database.Set<RosterChange>().Where(row => row.ClassId == classId);
-        if (await changes.AsNoTracking().SingleOrDefaultAsync(row => row.Id == changeId, cancellationToken) is not { } change) return default;
+        if (await changes.AsNoTracking().SingleOrDefaultAsync(row => row.Id == changeId, cancellationToken) is not { } change) return new Missing();
         if (change.UndoneAt is not null) return change;
         if (await IsLockedAsync(classId, cancellationToken)) return Locked();
         Guid[] ids = [change.MemberId, change.OtherId];

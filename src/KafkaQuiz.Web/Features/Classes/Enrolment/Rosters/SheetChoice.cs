@@ -56,6 +56,7 @@ internal sealed class SheetChoice
         RosterField.Status => "statusColumn",
         RosterField.FamilyName => "familyNameColumn",
         RosterField.Role => "roleColumn",
+        _ => throw new ArgumentOutOfRangeException(nameof(field)),
     };
 
     /// <summary>Whether the columns in a form were chosen for the sheet that it now asks for.</summary>

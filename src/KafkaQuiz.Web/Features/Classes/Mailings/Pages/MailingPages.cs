@@ -64,8 +64,8 @@ internal static class MailingPages
         HttpContext http, Guid id, IFormCollection form, WriteToLearners write, CancellationToken cancellationToken) =>
         await write.HandleAsync(http.User, id, Read(form), cancellationToken) switch
         {
-            { Value: { } queued } => new SeeOther($"{Address(id)}?sent={queued.Id}"),
-            { Errors: not null } => await PreviewAsync(http, id, form, write, cancellationToken),
-            _ => TypedResults.NotFound(),
+            QueuedMailing queued => new SeeOther($"{Address(id)}?sent={queued.Id}"),
+            FormErrors => await PreviewAsync(http, id, form, write, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
 }

@@ -21,7 +21,7 @@ internal static class DeadlinePages
         var typed = Read(form);
         var answer = await set.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther(PlanFocus.SavedAddress(id, PlanFocus.Deadline));
-        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         return await plan.ShowAsync(http, id, new(PlanFocus.Deadline) { TypedDeadline = typed, Errors = errors });
     }
 

@@ -27,7 +27,7 @@ internal static class MemberDeadlinePages
         string? typed = form[MoveDeadline.Field];
         var answer = await move.HandleAsync(http.User, id, member, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther(Address(id, member) + "?saved=1");
-        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         return await RenderAsync(http, id, member, move, typed, errors, cancellationToken);
     }
 

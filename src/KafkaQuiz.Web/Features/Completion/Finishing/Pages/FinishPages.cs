@@ -62,7 +62,7 @@ internal static class FinishPages
             GradesOnly = form["gradesOnly"] == "1",
         };
         var answer = await finish.HandleAsync(http.User, id, typed, cancellationToken);
-        if (answer.Errors is { } errors) return await RenderAsync(http, id, reader, typed, errors);
+        if (answer is FormErrors errors) return await RenderAsync(http, id, reader, typed, errors);
         string confirmation = typed.Replace == true ? $"?{CorrectedParameter}=1" : "";
         return answer.IsDone ? new SeeOther(Address(id) + confirmation) : TypedResults.NotFound();
     }
@@ -93,8 +93,9 @@ internal static class FinishPages
 
     private static async Task<IResult> RespondAsync<T>(
         HttpContext http, Guid id, ReadFinishState reader, ClassAnswer<T> answer, string suffix = "")
+        where T : notnull
     {
-        if (answer.Errors is not { } errors) return answer.IsDone ? new SeeOther(Address(id) + suffix) : TypedResults.NotFound();
+        if (answer is not FormErrors errors) return answer.IsDone ? new SeeOther(Address(id) + suffix) : TypedResults.NotFound();
         return await RenderAsync(http, id, reader, new(), errors);
     }
 

@@ -34,13 +34,13 @@ internal static class ClassCompletionPages
         HttpContext http, Guid id, Guid member, IFormCollection form, RevokeClassCompletion revoke, LearnerPages pages, CancellationToken cancellationToken) =>
         await revoke.HandleAsync(http.User, id, member, form["reason"], cancellationToken) switch
         {
-            { Value: not null } => new SeeOther(LearnersLink.OfMember(id, member) + "#completion"),
-            { Errors: { } errors } => await pages.ShowAsync(http, id, member, new(LearnerSection.Completion, form, errors)),
-            _ => TypedResults.NotFound(),
+            Data.Classes.ClassMember => new SeeOther(LearnersLink.OfMember(id, member) + "#completion"),
+            FormErrors errors => await pages.ShowAsync(http, id, member, new(LearnerSection.Completion, form, errors)),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> RestoreAsync(HttpContext http, Guid id, Guid member, RevokeClassCompletion revoke, CancellationToken cancellationToken) =>
-        (await revoke.RestoreAsync(http.User, id, member, cancellationToken)).Value is null ? TypedResults.NotFound() : new SeeOther(LearnersLink.OfMember(id, member) + "#completion");
+        await revoke.RestoreAsync(http.User, id, member, cancellationToken) is not Data.Classes.ClassMember ? TypedResults.NotFound() : new SeeOther(LearnersLink.OfMember(id, member) + "#completion");
 
     /// <summary>The certificate stands on the page of the class. Whoever cannot open that any more has it here.</summary>
     private static async Task<IResult> ShowCertificateAsync(

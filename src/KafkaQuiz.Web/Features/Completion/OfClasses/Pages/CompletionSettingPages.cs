@@ -27,7 +27,7 @@ internal static class CompletionSettingPages
     {
         var answer = await apply.HandleAsync(http.User, id, form["version"], cancellationToken);
         if (answer.IsDone) return new SeeOther(LearnersLink.Details(id));
-        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         var preview = await apply.PreviewAsync(http.User, id, cancellationToken);
         return new RazorComponentResult<ApplyRulePage>(new { Preview = preview, Errors = errors }).WithStatus(errors);
     }
@@ -41,7 +41,7 @@ internal static class CompletionSettingPages
         var typed = new TrainingForm(form["start"], form["end"], form["hours"]);
         var answer = await training.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther(PlanFocus.SavedAddress(id, PlanFocus.Training));
-        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         return await plan.ShowAsync(http, id, new(PlanFocus.Training) { TypedTraining = typed, Errors = errors });
     }
 }

@@ -80,7 +80,7 @@ internal static class SkillPages
         string? typed = form[MoveDeadline.Field];
         var answer = await set.HandleAsync(http.User, id, department, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther(Address(id, GridQuery.Everybody with { Department = department }));
-        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         return await RenderDeadlineAsync(http, id, department, typed, errors, read, cancellationToken);
     }
 

@@ -98,9 +98,9 @@ internal static class LivePages
         var message = typed with { Members = typed.Members ?? await ListSittingAsync(http, form, id, assignment, read) };
         return await send.HandleAsync(http.User, id, assignment, message, cancellationToken) switch
         {
-            { IsDone: true } => new SeeOther(AsShown($"{Address(id, assignment)}#{LivePage.Messages}", form)),
-            { Errors: { } errors } => await page.HandleAsync(http, id, assignment, errors, typed),
-            _ => TypedResults.NotFound(),
+            int => new SeeOther(AsShown($"{Address(id, assignment)}#{LivePage.Messages}", form)),
+            FormErrors errors => await page.HandleAsync(http, id, assignment, errors, typed),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -109,9 +109,9 @@ internal static class LivePages
         CancellationToken cancellationToken) =>
         await admit.HandleAsync(http.User, id, assignment, new(Members(form), form["admitted"] != "0"), cancellationToken) switch
         {
-            { IsDone: true } => new SeeOther(AsShown($"{Address(id, assignment)}#admissions", form)),
-            { Errors: { } errors } => await page.HandleAsync(http, id, assignment, errors),
-            _ => TypedResults.NotFound(),
+            int => new SeeOther(AsShown($"{Address(id, assignment)}#admissions", form)),
+            FormErrors errors => await page.HandleAsync(http, id, assignment, errors),
+            Missing => TypedResults.NotFound(),
         };
 
     private static async Task<IResult> FollowAsync(HttpContext http, Guid id, Guid assignment, ReadLive read, LiveBoards boards, LiveStream stream, CancellationToken cancellationToken)

@@ -83,7 +83,7 @@ internal static class ProctorActions
         async Task<FormErrors?> AddTimeAsync()
         {
             var answer = await time.HandleAsync(user, id, assignment, new([member], Minutes, DueAt: null, Why: null), cancellationToken);
-            return answer.Value is { HandedIn: > 0 }
+            return answer is GivenTime { HandedIn: > 0 }
                 ? new("", T("이미 제출한 학습자에게는 시간을 추가할 수 없습니다.", "This learner has handed in, so no time was added."))
                 : GetErrors(answer);
         }
@@ -107,5 +107,6 @@ internal static class ProctorActions
     }
 
     /// <returns>Empty if it was done; null if there is no such learner or sitting.</returns>
-    private static FormErrors? GetErrors<TValue>(ClassAnswer<TValue> answer) => answer.IsDone ? [] : answer.Errors;
+    private static FormErrors? GetErrors<TValue>(ClassAnswer<TValue> answer)
+        where TValue : notnull => answer.IsDone ? [] : answer.Errors;
 }

@@ -51,7 +51,7 @@ internal static class AppealPages
 
     private static async Task<IResult> RespondAsync(
         HttpContext http, Guid id, ClassAnswer<Classroom> answer, ShowAppealsPage page, Guid? member = null) =>
-        answer.Errors is { } errors
+        answer is FormErrors errors
             ? await page.HandleAsync(http, id, errors, http.Request.Form, member)
             : ClassPages.Done(answer, Address(id));
 

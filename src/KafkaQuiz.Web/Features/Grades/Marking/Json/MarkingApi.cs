@@ -122,7 +122,7 @@ internal static class MarkingApi
         var form = new MarkForm(body.Items ?? [], body.Adjustment?.ToString(CultureInfo.InvariantCulture), body.Comment, body.Revision);
         var saved = await save.HandleAsync(http.User, new(id, assignment, section, name), attempt, form, cancellationToken);
         if (saved.IsDone) return TypedResults.NoContent();
-        if (saved.Errors is not { } errors) return TypedResults.NotFound();
+        if (saved is not FormErrors errors) return TypedResults.NotFound();
         return ToConflict(errors) is { } conflict ? conflict : errors.ToProblem();
     }
 
@@ -137,8 +137,8 @@ internal static class MarkingApi
         var rows = body.Items.Select(item => new RubricRow(item.Id, item.Text, item.Points.ToString(CultureInfo.InvariantCulture)));
         var form = new RubricForm([.. rows], body.Revision);
         var changed = await change.HandleAsync(http.User, new(id, assignment, section, name), form, cancellationToken);
-        if (changed.IsDone) return TypedResults.Ok(new RubricChangeJson(changed.Value));
-        if (changed.Errors is not { } errors) return TypedResults.NotFound();
+        if (changed is int count) return TypedResults.Ok(new RubricChangeJson(count));
+        if (changed is not FormErrors errors) return TypedResults.NotFound();
         return ToConflict(errors) is { } conflict ? conflict : errors.ToProblem();
     }
 

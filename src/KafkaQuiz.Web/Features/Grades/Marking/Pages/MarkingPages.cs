@@ -65,8 +65,8 @@ internal static class MarkingPages
         var items = form["item"].Select(Number).OfType<int>().ToList();
         var typed = new MarkForm(items, form["points"], form["comment"], Number(form["revision"]) ?? 0);
         var saved = await save.HandleAsync(http.User, route, attempt, typed, cancellationToken);
-        if (saved.Errors is { } errors) return await MarkPageAsync(http, route, typed, errors, marking, essays, names, cancellationToken);
-        if (saved.Value is not { } sheet) return TypedResults.NotFound();
+        if (saved is FormErrors errors) return await MarkPageAsync(http, route, typed, errors, marking, essays, names, cancellationToken);
+        if (saved is not MarkingSheet sheet) return TypedResults.NotFound();
         return new SeeOther(
             sheet.NextWaiting(attempt) is { } next ? Address(sheet, next.AttemptId, IsAnonymous(http)) : Address(sheet.Assignment));
     }
@@ -109,10 +109,10 @@ internal static class MarkingPages
             rows.Add(new(Number(form[$"id-{index}"]), form[$"text-{index}"], form[$"points-{index}"]));
         var typed = new RubricForm(rows, Number(form["revision"]) ?? -1);
         var changed = await change.HandleAsync(http.User, route, typed, cancellationToken);
-        if (changed.Errors is { } errors) return await RubricPageAsync(http, route, typed, errors, marking, cancellationToken);
-        if (!changed.IsDone) return TypedResults.NotFound();
+        if (changed is FormErrors errors) return await RubricPageAsync(http, route, typed, errors, marking, cancellationToken);
+        if (changed is not int count) return TypedResults.NotFound();
 
-        var query = new QueryString(Query(Attempt(http), IsAnonymous(http))).Add("changed", changed.Value.ToString(provider: null));
+        var query = new QueryString(Query(Attempt(http), IsAnonymous(http))).Add("changed", count.ToString(provider: null));
         return new SeeOther($"{ClassPages.Address(route.Id)}/assignments/{route.Assignment}/marking/{route.QuestionId}/rubric{query}");
     }
 

@@ -33,7 +33,7 @@ internal sealed class ApplyGradeCheck(
     public async Task<ClassAnswer<int>> HandleAsync(
         ClaimsPrincipal user, Guid classId, HashSet<string> chosen, HashSet<string> declined, CancellationToken cancellationToken)
     {
-        if (await checks.HandleAsync(user, classId, cancellationToken) is not { } check) return default;
+        if (await checks.HandleAsync(user, classId, cancellationToken) is not { } check) return new Missing();
         var by = user.UserId();
         int applied = 0;
         foreach (var difference in check.Differences.Where(found => found.CanBeApplied && chosen.Contains(found.Id)))
@@ -61,7 +61,7 @@ internal sealed class ApplyGradeCheck(
         {
             var change = await database.InOneTransactionAsync(
                 () => CompleteAsync(classId, merge, by, cancellationToken), cancellationToken);
-            if (change.Errors is { } errors) return errors;
+            if (change is FormErrors errors) return errors;
             if (change.IsDone) applied++;
         }
 
@@ -114,6 +114,6 @@ internal sealed class ApplyGradeCheck(
         Guid classId, IncompleteMerge merge, Guid by, CancellationToken cancellationToken)
     {
         var plan = (await merges.PlanAsync(classId, cancellationToken)).Find(found => found.Before[1].Id == merge.Id);
-        return plan is null ? default : await roster.ApplyAsync(classId, RosterChangeKind.Merge, plan, by, cancellationToken);
+        return plan is null ? new Missing() : await roster.ApplyAsync(classId, RosterChangeKind.Merge, plan, by, cancellationToken);
     }
 }

@@ -27,12 +27,12 @@ internal static class GradeCheckPages
     {
         var (chosen, declined) = (ReadIds(form, "entry"), ReadIds(form, "decline"));
         var answer = await apply.HandleAsync(http.User, id, chosen, declined, cancellationToken);
-        if (answer.Errors is { } errors) return Render(http, await checks.HandleAsync(http.User, id, cancellationToken), errors);
-        if (!answer.IsDone) return TypedResults.NotFound();
+        if (answer is FormErrors errors) return Render(http, await checks.HandleAsync(http.User, id, cancellationToken), errors);
+        if (answer is not int decided) return TypedResults.NotFound();
 
         string decision = chosen.Count == 0 ? "declined" : "applied";
-        int skipped = chosen.Union(declined).Count() - answer.Value;
-        return new SeeOther($"{Address(id)}?{decision}={answer.Value}&skipped={skipped}");
+        int skipped = chosen.Union(declined).Count() - decided;
+        return new SeeOther($"{Address(id)}?{decision}={decided}&skipped={skipped}");
     }
 
     /// <summary>A button for a whole table sends all of its ids as one value.</summary>

@@ -48,7 +48,7 @@ internal static class ContentUpdateEndpoints
     {
         var decision = new ContentDecision(form["version"], form["switch"] == "1");
         var answer = await update.HandleAsync(http.User, id, assignment, decision, http.RequestAborted);
-        return answer.Value is { } decided
+        return answer is Assignment decided
             ? new SeeOther(TotalsPages.OverviewAddress(decided))
             : await RenderAsync(http, id, assignment, read, answer.Errors ?? []);
     }

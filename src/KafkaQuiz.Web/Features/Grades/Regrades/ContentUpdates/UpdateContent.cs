@@ -29,8 +29,8 @@ internal sealed class UpdateContent(
     public async Task<ClassAnswer<Assignment>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, ContentDecision decision, CancellationToken cancellationToken)
     {
-        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return default;
-        if (await updates.FindAsync(classId, assignmentId, cancellationToken) is not { Assignment: var assignment } update) return default;
+        if (await access.FindAsync(user, classId, ClassAct.Manage, cancellationToken) is not { } seat) return new Missing();
+        if (await updates.FindAsync(classId, assignmentId, cancellationToken) is not { Assignment: var assignment } update) return new Missing();
         if (GradeLock.Check(seat.Class) is { } locked) return locked;
 
         string declined = "";

@@ -119,7 +119,7 @@ internal static class RegradeApi
         HttpContext http, RegradeForm body, int? page, PreviewRegrade preview, CancellationToken cancellationToken)
     {
         var answer = await preview.HandleAsync(http.User, body, page, cancellationToken);
-        if (answer.Value is { Run: var run }) http.Shows(run.ClassId, subject: run.Subject);
+        if (answer is RegradePreview { Run: var run }) http.Shows(run.ClassId, subject: run.Subject);
         return answer.ToApi(dry => new PreviewJson(dry.Raised, dry.Lowered, dry.Same, dry.Unlike, dry.Page, dry.Pages, [.. dry.Shown.Select(change => Of(change, dry))]));
     }
 
@@ -143,8 +143,8 @@ internal static class RegradeApi
     internal static async Task<Results<Ok<RegradeJson>, NotFound, ValidationProblem>> AnswerAsync(
         ClaimsPrincipal user, ClassAnswer<RegradeRun> answer, ReadRegrades regrades, CancellationToken cancellationToken)
     {
-        if (answer.Errors is { } errors) return errors.ToProblem();
-        return answer.Value is { } run && await regrades.FindAsync(user, run.Id, null, cancellationToken) is { } view ? TypedResults.Ok(RegradeJson.Of(view.Entry)) : TypedResults.NotFound();
+        if (answer is FormErrors errors) return errors.ToProblem();
+        return answer is RegradeRun run && await regrades.FindAsync(user, run.Id, null, cancellationToken) is { } view ? TypedResults.Ok(RegradeJson.Of(view.Entry)) : TypedResults.NotFound();
     }
 
     private static ChangeJson Of(RegradeChange change, RegradePreview dry)

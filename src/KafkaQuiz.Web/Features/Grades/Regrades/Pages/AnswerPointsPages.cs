@@ -35,9 +35,9 @@ internal static class AnswerPointsPages
             : await points.HandleAsync(http.User, attempt, position, typed, cancellationToken);
         return saved switch
         {
-            { Value: { } view } => new SeeOther(AttemptAddress(view)),
-            { Errors: { } errors } => Render(http, await points.FindAsync(http.User, attempt, position, cancellationToken), typed, errors),
-            _ => TypedResults.NotFound(),
+            AnswerPointsView view => new SeeOther(AttemptAddress(view)),
+            FormErrors errors => Render(http, await points.FindAsync(http.User, attempt, position, cancellationToken), typed, errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 

@@ -78,14 +78,14 @@ internal static class RegradePages
         }
 
         var dry = await preview.HandleAsync(http.User, form, page, cancellationToken);
-        if (dry is { Value: null, Errors: null }) return TypedResults.NotFound();
-        if (dry.Value is { Run: var run }) http.Shows(run.ClassId, subject: run.Subject);
+        if (dry is Missing) return TypedResults.NotFound();
+        if (dry is RegradePreview { Run: var run }) http.Shows(run.ClassId, subject: run.Subject);
         var all = errors.Count > 0 ? errors : dry.Errors ?? [];
         return new RazorComponentResult<NewRegradePage>(new
         {
             Form = form,
             Errors = all,
-            Preview = dry.Value,
+            Preview = dry.Value as RegradePreview,
             Classes = classes,
             IsForAll = isForAll,
             Content = await contents.ForFormAsync(http.User, form, cancellationToken),
@@ -102,9 +102,9 @@ internal static class RegradePages
         };
         return await start.HandleAsync(http.User, typed, cancellationToken) switch
         {
-            { Value: { } run } => new SeeOther($"{Address}/{run.Id}"),
-            { Errors: { } errors } => await PageAsync(http, typed, null, errors, access, preview, contents, time, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Regrades.RegradeRun run => new SeeOther($"{Address}/{run.Id}"),
+            FormErrors errors => await PageAsync(http, typed, null, errors, access, preview, contents, time, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -118,5 +118,5 @@ internal static class RegradePages
     }
 
     private static async Task<IResult> UndoAsync(HttpContext http, Guid id, UndoRegrade undo, CancellationToken cancellationToken) =>
-        (await undo.HandleAsync(http.User, id, cancellationToken)).Value is null ? TypedResults.NotFound() : new SeeOther($"{Address}/{id}");
+        await undo.HandleAsync(http.User, id, cancellationToken) is not Data.Regrades.RegradeRun ? TypedResults.NotFound() : new SeeOther($"{Address}/{id}");
 }

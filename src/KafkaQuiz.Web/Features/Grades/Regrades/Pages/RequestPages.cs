@@ -49,9 +49,9 @@ internal static class RequestPages
             RegradePages.Id(form["attempt"]) ?? default, int.TryParse(form["position"].ToString(), CultureInfo.InvariantCulture, out int position) ? position : 0, form["why"]);
         return await ask.HandleAsync(http.User, typed, cancellationToken) switch
         {
-            { Value: { } request } => new SeeOther($"{AttemptPages.Address(request.AttemptId)}#{QuestionForm.CardId(request.Position)}"),
-            { Errors: { } errors } => await FormAsync(http, typed, errors, ask, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Regrades.RegradeRequest request => new SeeOther($"{AttemptPages.Address(request.AttemptId)}#{QuestionForm.CardId(request.Position)}"),
+            FormErrors errors => await FormAsync(http, typed, errors, ask, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 
@@ -72,9 +72,9 @@ internal static class RequestPages
         var typed = new RequestAnswerForm(form["points"], form["why"]);
         return await answer.HandleAsync(http.User, id, typed, cancellationToken) switch
         {
-            { Value: not null } => new SeeOther($"{Address}/{id}"),
-            { Errors: { } errors } => await PageAsync(http, id, typed, errors, requests, course, cancellationToken),
-            _ => TypedResults.NotFound(),
+            Data.Regrades.RegradeRequest => new SeeOther($"{Address}/{id}"),
+            FormErrors errors => await PageAsync(http, id, typed, errors, requests, course, cancellationToken),
+            Missing => TypedResults.NotFound(),
         };
     }
 }

@@ -29,7 +29,7 @@ internal sealed class AcceptAnswer(StartRegrade regrade, BankAccess banks, ReadB
         // The reason does not quote the answer, because learners may see it before the keys are released.
         string why = T("답안을 검토한 결과 정답으로 인정했습니다.", "This answer was reviewed and accepted as correct.");
         var result = await regrade.HandleAsync(user, form with { Mode = "accepted", Why = why }, cancellationToken);
-        if (!addsToKey || result.Value is not { } run || await TryAddToKeyAsync(user, run, cancellationToken)) return result;
+        if (!addsToKey || result is not RegradeRun run || await TryAddToKeyAsync(user, run, cancellationToken)) return result;
         return new FormErrors("", T(
             "정답으로 인정했지만 문제에는 추가하지 못했습니다. 게시하지 않은 초안이 있거나 정답이 너무 많습니다. 편집기에서 직접 추가해 주세요.",
             "The answer was accepted, but not added to the question, which may have an unpublished draft or too many answers. "

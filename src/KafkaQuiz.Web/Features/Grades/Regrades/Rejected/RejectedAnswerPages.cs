@@ -33,9 +33,9 @@ internal static class RejectedAnswerPages
         var regrade = new RegradeForm(RegradePages.Id(form["id"]), form["question"], null, id, null, form["accepted"], false, null);
         return await accept.HandleAsync(http.User, regrade, form["addToKey"] == "1", cancellationToken) switch
         {
-            { Value: { } run } => new SeeOther($"{Address(id, assignment)}#accepted-{run.Id}"),
-            { Errors: { } errors } => Render(await list.HandleAsync(http.User, id, assignment, cancellationToken), errors),
-            _ => TypedResults.NotFound(),
+            Data.Regrades.RegradeRun run => new SeeOther($"{Address(id, assignment)}#accepted-{run.Id}"),
+            FormErrors errors => Render(await list.HandleAsync(http.User, id, assignment, cancellationToken), errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 

@@ -19,7 +19,7 @@ internal sealed class AnswerRequest(
 {
     public async Task<ClassAnswer<RegradeRequest>> HandleAsync(ClaimsPrincipal user, Guid id, RequestAnswerForm form, CancellationToken cancellationToken)
     {
-        if (await requests.FindAsync(user, id, cancellationToken) is not { } view) return default;
+        if (await requests.FindAsync(user, id, cancellationToken) is not { } view) return new Missing();
         var errors = new FormErrors();
         var share = SetAnswerPoints.ParseShare(form.Points, view.Item, errors);
         var why = Remark.Read(form.Why);

@@ -28,7 +28,7 @@ internal sealed class AskForRegrade(AttemptReader reader, ClassAccess access, ID
 
     public async Task<ClassAnswer<RegradeRequest>> HandleAsync(ClaimsPrincipal user, RequestForm form, CancellationToken cancellationToken)
     {
-        if (await FindAsync(user, form.Attempt, form.Position, cancellationToken) is not { } found) return default;
+        if (await FindAsync(user, form.Attempt, form.Position, cancellationToken) is not { } found) return new Missing();
         var seat = await access.FindAsync(user, found.Run.Assigned!.ClassId, ClassAct.See, cancellationToken);
         if (seat?.Class.AppealsUntil <= time.GetUtcNow()) return OwnAppeals.Closed();
         var why = Remark.Read(form.Why);

@@ -53,10 +53,10 @@ internal sealed class AcceptObservation(
     public async Task<ClassAnswer<RegradeRun>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid? id, AcceptanceForm form, CancellationToken cancellationToken)
     {
-        if (await stuck.HandleAsync(user, classId, assignmentId, ClassAct.Manage, cancellationToken) is not { } list) return default;
+        if (await stuck.HandleAsync(user, classId, assignmentId, ClassAct.Manage, cancellationToken) is not { } list) return new Missing();
         if (list.Accepted.FirstOrDefault(run => Observation.Parse(run.Canonical).Key == form.Observation) is { } earlier) return earlier;
         var chosen = Choose(list, form.Observation);
-        if (chosen.Value is not { } group) return chosen.Errors!;
+        if (chosen is not StuckGroup group) return chosen.ToRefusal<RegradeRun>();
 
         string why = Remark.Read(form.Why);
         if (Remark.Fault(why, RegradeRun.WhyMaxLength) is { } error) return new FormErrors("why", error);

@@ -39,9 +39,9 @@ internal sealed class PreviewAcceptance(ListStuckLearners stuck, KafkaQuizDbCont
     public async Task<ClassAnswer<AcceptancePreview>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, string? key, CancellationToken cancellationToken)
     {
-        if (await stuck.HandleAsync(user, classId, assignmentId, ClassAct.Manage, cancellationToken) is not { } list) return default;
+        if (await stuck.HandleAsync(user, classId, assignmentId, ClassAct.Manage, cancellationToken) is not { } list) return new Missing();
         var chosen = AcceptObservation.Choose(list, key);
-        if (chosen.Value is not { } group) return chosen.Errors!;
+        if (chosen is not StuckGroup group) return chosen.ToRefusal<AcceptancePreview>();
 
         string labId = group.Lab.Definition.Id;
         var regraded = await RegradeAsync(classId, labId, group.Observation, cancellationToken);

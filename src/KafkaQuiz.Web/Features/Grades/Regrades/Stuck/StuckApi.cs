@@ -87,7 +87,7 @@ internal static class StuckApi
         HttpContext http, Guid id, Guid assignment, string? observation, PreviewAcceptance preview, CancellationToken cancellationToken)
     {
         var answer = await preview.HandleAsync(http.User, id, assignment, observation, cancellationToken);
-        if (answer.Value is { } shown) http.Shows(id, subject: shown.List.Assignment.Scope);
+        if (answer is AcceptancePreview shown) http.Shows(id, subject: shown.List.Assignment.Scope);
         return answer.ToApi(found => new AcceptancePreviewJson(
             [.. found.Changes.Select(change => new AcceptanceChangeJson(change.Name, change.Was, change.Is, change.Max))]));
     }

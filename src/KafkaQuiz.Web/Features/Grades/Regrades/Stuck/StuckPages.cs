@@ -43,8 +43,8 @@ internal static class StuckPages
         NoteAccess access)
     {
         var answer = await preview.HandleAsync(http.User, id, assignment, observation, http.RequestAborted);
-        if (answer.Errors is { } errors) return await RenderListAsync(http, id, assignment, stuck, access, errors);
-        if (answer.Value is not { } found) return TypedResults.NotFound();
+        if (answer is FormErrors errors) return await RenderListAsync(http, id, assignment, stuck, access, errors);
+        if (answer is not AcceptancePreview found) return TypedResults.NotFound();
 
         var typed = await commands.ReadAsync(found.List.Assignment, found.Group, http.RequestAborted);
         http.Shows(new ShownWork(id, null, found.List.Assignment.Scope) { Workspaces = [.. typed.Select(one => one.Learner.Member)] });
@@ -58,9 +58,9 @@ internal static class StuckPages
         var typed = new AcceptanceForm(form["observation"], form["why"], form["allClasses"] == "1");
         return await accept.HandleAsync(http.User, id, assignment, RegradePages.Id(form["id"]), typed, http.RequestAborted) switch
         {
-            { Value: { } run } => new SeeOther($"{RegradePages.Address}/stuck/{id}/{assignment}#accepted-{run.Id}"),
-            { Errors: { } errors } => await RenderListAsync(http, id, assignment, stuck, access, errors),
-            _ => TypedResults.NotFound(),
+            Data.Regrades.RegradeRun run => new SeeOther($"{RegradePages.Address}/stuck/{id}/{assignment}#accepted-{run.Id}"),
+            FormErrors errors => await RenderListAsync(http, id, assignment, stuck, access, errors),
+            Missing => TypedResults.NotFound(),
         };
     }
 

@@ -59,7 +59,7 @@ internal static class TotalsPages
     {
         var typed = form.ContainsKey("remove") ? [] : ReadCategories(form);
         var answer = await categories.HandleAsync(http.User, id, typed, cancellationToken);
-        if (answer.Errors is { } errors) return await RenderCategoriesAsync(http, id, categories, typed, errors, cancellationToken);
+        if (answer is FormErrors errors) return await RenderCategoriesAsync(http, id, categories, typed, errors, cancellationToken);
         return answer.IsDone ? new SeeOther(ClassPages.Address(id) + "/grades") : TypedResults.NotFound();
     }
 
@@ -129,7 +129,7 @@ internal static class TotalsPages
             PerSection = form["perSection"] == "1",
         };
         var answer = await decide.SetScaleAsync(http.User, id, typed, cancellationToken);
-        if (answer.Errors is not { } errors) return ToFinalGrades(answer, id);
+        if (answer is not FormErrors errors) return ToFinalGrades(answer, id);
         return new RazorComponentResult<LetterScalePage>(new { Seat = seat, Form = typed, Errors = errors }).WithStatus(errors);
     }
 
@@ -143,7 +143,7 @@ internal static class TotalsPages
         CancellationToken cancellationToken)
     {
         var answer = await decide.ReopenAsync(http.User, id, form["why"], cancellationToken);
-        if (answer.Errors is not { } errors) return ToFinalGrades(answer, id);
+        if (answer is not FormErrors errors) return ToFinalGrades(answer, id);
         return await RenderFinalGradesAsync(http, id, 1, reader, checks, errors, cancellationToken);
     }
 
@@ -157,7 +157,7 @@ internal static class TotalsPages
         CancellationToken cancellationToken)
     {
         var answer = await decide.OverrideAsync(http.User, id, member, form["letter"], form["why"], cancellationToken);
-        if (answer.Errors is not { } errors) return ToFinalGrades(answer, id);
+        if (answer is not FormErrors errors) return ToFinalGrades(answer, id);
         return await pages.ShowAsync(http, id, member, new(LearnerSection.FinalGrade, form, errors));
     }
 

@@ -84,8 +84,8 @@ internal static class LevelApi
         CancellationToken cancellationToken)
     {
         var started = await start.HandleAsync(http.User, http.User.UserId(), body?.Round, cancellationToken);
-        if (started.IsDone) return await GetAsync(http, started.Value, checks, course, cancellationToken);
-        return started.Errors is { } errors ? AttemptApi.Problem(StatusCodes.Status422UnprocessableEntity, errors[""]) : NoSuchCheck();
+        if (started is Guid check) return await GetAsync(http, check, checks, course, cancellationToken);
+        return started is FormErrors errors ? AttemptApi.Problem(StatusCodes.Status422UnprocessableEntity, errors[""]) : NoSuchCheck();
     }
 
     private static async Task<Results<Ok<LevelCheckJson>, ProblemHttpResult>> GetAsync(

@@ -26,7 +26,7 @@ internal static class ClassLevelPages
         var typed = new LevelDatesForm(form["beforeFrom"], form["beforeUntil"], form["afterFrom"], form["afterUntil"]);
         var answer = await assign.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer.IsDone) return new SeeOther(Address(id));
-        return answer.Errors is { } errors ? await RenderAsync(http, id, read, typed, errors, cancellationToken) : TypedResults.NotFound();
+        return answer is FormErrors errors ? await RenderAsync(http, id, read, typed, errors, cancellationToken) : TypedResults.NotFound();
     }
 
     private static async Task<IResult> RenderAsync(

@@ -41,8 +41,8 @@ internal static class LevelPages
 
         Guid? round = Guid.TryParse(form["round"], out var given) ? given : null;
         var started = await start.HandleAsync(http.User, learner, round, cancellationToken);
-        if (started.IsDone) return new SeeOther(Address(started.Value));
-        return started.Errors is { } errors
+        if (started is Guid check) return new SeeOther(Address(check));
+        return started is FormErrors errors
             ? new RazorComponentResult<NotStarted>(new { Why = errors[""] }).WithStatus(errors)
             : TypedResults.NotFound();
     }

@@ -83,7 +83,7 @@ internal sealed class RegistrationPages(ManageRegistrations registrations, ToolK
     {
         var typed = Read(form);
         var link = registration.CreateLink(http.Request, typed);
-        return pages.OverviewAsync(http, typed, link.Errors ?? [], link.Value);
+        return pages.OverviewAsync(http, typed, link.Errors ?? [], link.Value as string);
     }
 
     private static async Task<IResult> RetireKeyAsync(string key, ToolKeys keys, CancellationToken cancellationToken)
@@ -116,13 +116,13 @@ internal sealed class RegistrationPages(ManageRegistrations registrations, ToolK
         var typed = Read(form);
         var saved = await registrations.SaveAsync(id, typed, http.RequestAborted);
         if (saved.IsDone) return new SeeOther($"{Overview}?done=saved");
-        return saved.Errors is { } errors ? Form(id, typed, errors) : TypedResults.NotFound();
+        return saved is FormErrors errors ? Form(id, typed, errors) : TypedResults.NotFound();
     }
 
     private async Task<IResult> DeleteAsync(HttpContext http, Guid id)
     {
         var deleted = await registrations.DeleteAsync(id, http.RequestAborted);
-        return deleted.Errors is { } errors ? await ShowAsync(http, id, errors) : new SeeOther($"{Overview}?done=deleted");
+        return deleted is FormErrors errors ? await ShowAsync(http, id, errors) : new SeeOther($"{Overview}?done=deleted");
     }
 
     private static RazorComponentResult Form(Guid? id, RegistrationForm form, FormErrors errors) =>

@@ -35,15 +35,15 @@ internal static class HelpPages
     {
         var typed = new HelpForm(form["task"], form["text"]);
         var answer = await ask.HandleAsync(http.User, id, session, typed, cancellationToken);
-        if (answer.Value is { } run) return new SeeOther(LabPages.Address(run.Session.LabId));
-        if (answer.Errors is not { } errors || await ask.ReadAsync(http.User, id, session, cancellationToken) is not { } help)
+        if (answer is Labs.LabRun run) return new SeeOther(LabPages.Address(run.Session.LabId));
+        if (answer is not FormErrors errors || await ask.ReadAsync(http.User, id, session, cancellationToken) is not { } help)
             return TypedResults.NotFound();
         return new RazorComponentResult<OwnHelpPage>(new { Help = help, Typed = typed, Errors = errors }).WithStatus(errors);
     }
 
     private static async Task<IResult> WithdrawAsync(
         HttpContext http, Guid id, Guid session, AskForHelp ask, CancellationToken cancellationToken) =>
-        (await ask.WithdrawAsync(http.User, id, session, cancellationToken)).Value is { } run
+        await ask.WithdrawAsync(http.User, id, session, cancellationToken) is Labs.LabRun run
             ? new SeeOther(LabPages.Address(run.Session.LabId))
             : TypedResults.NotFound();
 }

@@ -52,8 +52,9 @@ internal static class WorkspacePages
         var request = Guid.TryParse(form["request"], out var parsed) ? parsed : Guid.Empty;
         var typed = new HelpReplyForm(request, form["text"], form.ContainsKey("close"));
         var answer = await reply.HandleAsync(http.User, id, member, typed, cancellationToken);
-        if (answer.IsDone) return new SeeOther(typed.WithoutReply == true ? HelpPages.QueueAddress(id) : Address(id, member, answer.Value));
-        if (answer.Errors is not { } errors) return TypedResults.NotFound();
+        if (answer is Guid answered)
+            return new SeeOther(typed.WithoutReply == true ? HelpPages.QueueAddress(id) : Address(id, member, answered));
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
 
         // Without the workspace, which is shown only by requests that the access log records.
         var seat = await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken);

@@ -48,7 +48,7 @@ internal static class LessonPages
         var answer = await answerPoll.HandleAsync(http.User.UserId(), id, poll, response, cancellationToken);
         if (http.Request.Headers.ContainsKey("X-Quiet")) return answer.ToApi();
         if (answer.IsDone) return new SeeOther(ClassLink.LessonAddress(id));
-        return answer.Errors is { } errors
+        return answer is FormErrors errors
             ? await classes.RunAsync(access => ShowAsync(http, id, access, read, errors, errors.ContainsKey("response") ? response : null))
             : TypedResults.NotFound();
     }

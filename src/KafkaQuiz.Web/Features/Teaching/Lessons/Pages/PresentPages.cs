@@ -54,8 +54,9 @@ internal static class PresentPages
 
     private static async Task<IResult> RespondAsync<T>(
         HttpContext http, Guid id, ShowProjection page, ClassAnswer<T> answer, string fragment = "")
+        where T : notnull
     {
         if (answer.IsDone) return new SeeOther(Address(id) + http.Request.QueryString + fragment);
-        return answer.Errors is { } errors ? await page.HandleAsync(http, id, errors) : TypedResults.NotFound();
+        return answer is FormErrors errors ? await page.HandleAsync(http, id, errors) : TypedResults.NotFound();
     }
 }

@@ -65,7 +65,8 @@ internal static class SchedulePages
             typed[ChangeDates.Field(assignment.Id, "releaseAt")]));
         var list = new DatesForm(typed["firstDay"], [.. dates]) { Items = WorkListFields.ReadItems(typed, schedule, course.Content) };
         var answer = await edit.HandleAsync(http.User, id, list, WorkListFields.ReadSettings(typed), cancellationToken);
-        if (answer.Errors is not { } errors) return new SeeOther($"{Address(id)}?changed={answer.Value}");
+        if (answer is int changed) return new SeeOther($"{Address(id)}?changed={changed}");
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         return new LateResult(async () => new RazorComponentResult<SchedulePage>(
             new { Schedule = schedule, Details = await page.ReadDetailsAsync(http, schedule), Typed = typed, Errors = errors })
             .WithStatus(errors));
@@ -78,7 +79,8 @@ internal static class SchedulePages
         if (await reader.HandleAsync(http.User, id, cancellationToken) is not { } schedule) return TypedResults.NotFound();
         var selected = form["assignment"].Select(value => Guid.TryParse(value, out var parsed) ? parsed : Guid.Empty).ToHashSet();
         var answer = await delete.HandleAsync(http.User, id, selected, cancellationToken);
-        if (answer.Errors is not { } errors) return new SeeOther($"{Address(id)}?deleted={answer.Value}");
+        if (answer is int deleted) return new SeeOther($"{Address(id)}?deleted={deleted}");
+        if (answer is not FormErrors errors) return TypedResults.NotFound();
         var details = await page.ReadDetailsAsync(http, schedule);
         return new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Details = details, Selected = selected, Errors = errors })
             .WithStatus(errors);
@@ -108,7 +110,7 @@ internal static class SchedulePages
     {
         var typed = new PlanForm(form["plan"], form["firstDay"], form["existing"]);
         var answer = await apply.HandleAsync(http.User, id, typed, cancellationToken);
-        if (answer.IsDone) return new SeeOther($"{Address(id)}?created={answer.Value}");
+        if (answer is int created) return new SeeOther($"{Address(id)}?created={created}");
         var schedule = await reader.HandleAsync(http.User, id, cancellationToken);
         return await RenderPlanAsync(http, page, schedule, typed, course, answer.Errors ?? []);
     }
@@ -140,7 +142,7 @@ internal static class SchedulePages
         HttpContext http, Guid id, IFormCollection form, ShiftDates shift, ReadSchedule reader, CancellationToken cancellationToken)
     {
         var answer = await shift.HandleAsync(http.User, id, ReadShift(form["from"], form["days"]), cancellationToken);
-        if (answer.IsDone) return new SeeOther($"{Address(id)}?changed={answer.Value}");
+        if (answer is int changed) return new SeeOther($"{Address(id)}?changed={changed}");
         return RenderShift(await reader.HandleAsync(http.User, id, cancellationToken), form["from"], form["days"], answer.Errors ?? []);
     }
 

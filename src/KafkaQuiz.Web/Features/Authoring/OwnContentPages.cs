@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Authoring.Notes;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring;
 
@@ -27,6 +26,6 @@ internal static class OwnContentPages
         var banks = new List<(OpenBank Bank, List<BankNoteEntry> Notes)>();
         foreach (var bank in await access.ListAsync(http.User, cancellationToken))
             banks.Add((bank, await read.ListAsync(bank, cancellationToken)));
-        return new RazorComponentResult<OwnContentPage>(new { Banks = banks });
+        return OwnContentPage.Render(new(banks));
     }
 }

@@ -31,7 +31,7 @@ internal static class ErrorPages
 
     private static IResult Show(string id, CurrentCourse course) =>
         course.Content.Errors.FirstOrDefault(error => error.Id == id) is { } found
-            ? new RazorComponentResult<ExplainedErrorPage>(new { Error = found })
+            ? ExplainedErrorPage.Render(found)
             : TypedResults.NotFound();
 
     private static Ok<IReadOnlyList<ExplainedErrorJson>> ListErrors(CurrentCourse course)

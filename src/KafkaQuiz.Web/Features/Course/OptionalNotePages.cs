@@ -13,7 +13,7 @@ internal static class OptionalNotePages
     private static IResult Show(string id, CurrentCourse course)
     {
         if (course.Content.OptionalNotes.FirstOrDefault(note => note.Id == id) is { } found)
-            return new RazorComponentResult<OptionalNotePage>(new { Note = found });
+            return OptionalNotePage.Render(found);
         return id == KafkaJsReference.NoteId ? new RazorComponentResult<KafkaJsPage>() : TypedResults.NotFound();
     }
 }

@@ -58,14 +58,13 @@ internal static class GradeEntryEndpoints
         string sort = query["sort"] == "name" ? "name" : "number";
         var rows = new GradeQuery(null, query["group"], sort, TypedNumber.Whole(query["page"].ToString()));
         if (await gradebook.HandleAsync(http.User, id, rows, cancellationToken) is not { } table) return TypedResults.NotFound();
-        var parameters = new
+        return GradeEntryPage.Render(new()
         {
             Table = table,
             Only = table.Assignments.FirstOrDefault(assignment => query["assignment"] == assignment.Id.ToString()),
             Saved = TypedNumber.Whole(query["saved"].ToString()),
             Typed = typed,
             Errors = errors,
-        };
-        return new RazorComponentResult<GradeEntryPage>(parameters).WithStatus(errors);
+        }).WithStatus(errors);
     }
 }

@@ -73,7 +73,7 @@ internal static class ClassHomePage
         await announcements.NoteAsync(view.Seat, shown, cancellationToken);
         bool warns = view.Seat.Manages && view.Seat.Class.ArchivedAt is null && await judge.HasCompletionAsync(id, cancellationToken);
         var plan = view.Seat.IsStaff ? null : await plans.HandleAsync(view, ownCompletion, cancellationToken);
-        return new RazorComponentResult<ClassPage>(new
+        return ClassPage.Render(new()
         {
             View = view,
             Dashboard = dashboard,

@@ -27,14 +27,14 @@ internal static class CoursePages
         pages.MapPost(TargetAddress, SetTargetAsync);
         pages.MapPost(GoalAddress, ChooseGoalAsync).RequireAuthorization();
         pages.MapGet("/glossary", RazorComponentResult (CurrentCourse course) =>
-            new RazorComponentResult<GlossaryPage>(new { Terms = course.Content.Glossary }));
+            GlossaryPage.Render(new(course.Content.Glossary)));
     }
 
     /// <summary>A visitor's page reads nothing, so the use case is created only for a user.</summary>
     private static async Task<IResult> HomeAsync(
         HttpContext http, CurrentCourse course, Scoped<ReadHomePage> home, CancellationToken cancellationToken) =>
         http.User.FindUserId() is null
-            ? new RazorComponentResult<VisitorHome>(new { course.Content, Frames = await HomeScene.RenderAsync(http.RequestServices) })
+            ? VisitorHome.Render(new() { Content = course.Content, Frames = await HomeScene.RenderAsync(http.RequestServices) })
             : await home.RunAsync(page => page.HandleAsync(http.User, cancellationToken));
 
     private static async Task<IResult> ChooseGoalAsync(

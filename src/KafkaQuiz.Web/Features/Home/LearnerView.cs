@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Completion.Plans;
 using KafkaQuiz.Web.Features.Grades.Appeals;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 
@@ -56,15 +55,18 @@ internal static class LearnerView
         var view = await read.ReadAsync(seat, cancellationToken);
         var ownCompletion = await completion.PreviewAsync(seat, cancellationToken);
         var plan = await plans.HandleAsync(view, ownCompletion, cancellationToken);
-        return new RazorComponentResult<LearnerViewPage>(new
+        return LearnerViewPage.Render(new()
         {
             Learners = learners,
-            View = view,
-            Announcements = await announcements.OfAsync(seat, cancellationToken),
-            Appeals = seat.Class.AppealsUntil is null ? null : await appeals.ReadAsync(seat, cancellationToken),
-            Completion = ownCompletion,
-            Plan = plan,
-            Details = await details.HandleAsync(http.User, view, ownCompletion, plan, cancellationToken),
+            Page = new()
+            {
+                View = view,
+                Announcements = await announcements.OfAsync(seat, cancellationToken),
+                Appeals = seat.Class.AppealsUntil is null ? null : await appeals.ReadAsync(seat, cancellationToken),
+                Completion = ownCompletion,
+                Plan = plan,
+                Details = await details.HandleAsync(http.User, view, ownCompletion, plan, cancellationToken),
+            },
         });
     }
 }

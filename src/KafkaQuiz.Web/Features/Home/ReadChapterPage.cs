@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Home.Reviews;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 
@@ -24,12 +23,12 @@ internal sealed class ReadChapterPage(
         var all = await reader.OfAsync(content, user.FindUserId(), cancellationToken);
         var found = all.Course.AllChapters.FirstOrDefault(chapter => chapter.Chapter.Number == number);
         if (found is null) return TypedResults.NotFound();
-        return new RazorComponentResult<ChapterPage>(new
+        return ChapterPage.Render(new()
         {
             Content = content,
             Chapter = found,
             Progress = all.Course,
-            all.PassedLabs,
+            PassedLabs = all.PassedLabs,
             Next = FindStepInChapter(content, all, found),
             Plans = !user.HasAccount() ? [] : (await classes.RunAsync(read => read.HandleAsync(user, cancellationToken))).Plans,
             Assigned = !user.HasAccount() ? [] : await assigned.RunAsync(find =>

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Home.Reviews;
 using KafkaQuiz.Web.Features.Insights.Levels;
 using KafkaQuiz.Web.Features.Teaching.Today;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 
@@ -24,20 +23,20 @@ internal sealed class ReadHomePage(
             ? await queues.ReadWithoutTargetAsync(learner, progress, classStep, cancellationToken)
             : await queues.HandleAsync(learner, progress, null, cancellationToken);
         var staffSeats = classes.Seats.FindAll(seat => seat.IsStaff);
-        return new RazorComponentResult<CoursePage>(new
+        return CoursePage.Render(new()
         {
             Content = content,
             Progress = progress,
             Week = await week.OfAsync(learner, progress, cancellationToken),
             SignedIn = user.HasAccount(),
             Teaches = user.IsInstructor(),
-            classes.HasTaught,
+            HasTaught = classes.HasTaught,
             Classes = classes.Seats,
             Taught = staffSeats.Count == 0 ? [] : await taught.RunAsync(read => read.HandleAsync(staffSeats, cancellationToken)),
             Due = queue.Reviews.Due.Count,
-            classes.Plans,
-            queue.Target,
-            queue.Steps,
+            Plans = classes.Plans,
+            Target = queue.Target,
+            Steps = queue.Steps,
             Levels = await levels.HandleAsync(learner, classes.Seats, cancellationToken),
         });
     }

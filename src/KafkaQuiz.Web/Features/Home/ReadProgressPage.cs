@@ -8,7 +8,6 @@ using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Home.Reviews;
 using KafkaQuiz.Web.Features.Labs;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 
@@ -35,7 +34,7 @@ internal sealed class ReadProgressPage(
 
         var classes = await ownClasses.HandleAsync(user, cancellationToken);
         var queue = await queues.HandleAsync(user.FindUserId(), read, classes.FindStep(content, read), cancellationToken);
-        return new RazorComponentResult<ProgressPage>(new
+        return ProgressPage.Render(new()
         {
             Content = content,
             Progress = read,
@@ -43,10 +42,10 @@ internal sealed class ReadProgressPage(
             RosterName = read.Course.Complete ? await names.SuggestForFormAsync(user, classId: null, certificate, cancellationToken) : null,
             Classes = completed,
             LabScores = labScores,
-            classes.Plans,
+            Plans = classes.Plans,
             Due = queue.Reviews.Due.Count,
-            queue.Target,
-            queue.Steps,
+            Target = queue.Target,
+            Steps = queue.Steps,
             TargetErrors = targetErrors,
         }).WithStatus(targetErrors);
     }

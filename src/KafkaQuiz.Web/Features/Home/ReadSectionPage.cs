@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 
@@ -18,13 +17,13 @@ internal sealed class ReadSectionPage(CurrentCourse course, ProgressReader reade
         if (chapter is null) return TypedResults.NotFound();
 
         var ofClasses = user.HasAccount() ? await notes.RunAsync(own => own.ListOfClassesAsync(user.UserId(), cancellationToken)) : [];
-        return new RazorComponentResult<SectionPage>(new
+        return SectionPage.Render(new()
         {
             Content = content,
-            chapter.Chapter,
+            Chapter = chapter.Chapter,
             Section = chapter.Sections.First(section => section.Section.Id == id),
-            all.PassedLabs,
-            all.Open,
+            PassedLabs = all.PassedLabs,
+            Open = all.Open,
             Progress = all.Course,
             ClassNotes = ofClasses.FindAll(note => note.Section == id),
             IsRead = user.HasAccount() && content.Note(id) is not null

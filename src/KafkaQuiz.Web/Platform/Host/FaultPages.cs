@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Platform.Layout;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Routing.Patterns;
 
 namespace KafkaQuiz.Web.Platform.Host;
@@ -105,7 +104,7 @@ internal static partial class FaultPages
                 extensions: new Dictionary<string, object?> { ["traceId"] = trace }).ExecuteAsync(http);
         }
 
-        return new RazorComponentResult<FaultPage>(new { Status = status, Sent = sent, Trace = trace }) { StatusCode = status }.ExecuteAsync(http);
+        return FaultPage.Render(new() { Status = status, Sent = sent, Trace = trace }, status).ExecuteAsync(http);
     }
 
     public static bool WantsJson(HttpRequest request) =>

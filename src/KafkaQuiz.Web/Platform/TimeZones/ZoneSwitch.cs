@@ -27,7 +27,7 @@ internal static class ZoneSwitch
     // Anti-forgery is left out as in LanguageSwitch: the worst a foreign page achieves is another clock.
     public static void MapZoneSwitch(this IEndpointRouteBuilder routes)
     {
-        routes.MapGet("/time-zone", RazorComponentResult (string? returnUrl) => new RazorComponentResult<ZonePage>(new { ReturnUrl = returnUrl }));
+        routes.MapGet("/time-zone", RazorComponentResult (string? returnUrl) => ZonePage.Render(new(returnUrl)));
         routes.MapPost("/time-zone", Handle).DisableAntiforgery().ExcludeFromDescription();
     }
 

@@ -141,7 +141,7 @@ internal static class AdministrationEndpoints
     private static async Task<RazorComponentResult> Page(
         UserList list, string? search, int page, FormErrors errors, HandedLink? link, CancellationToken cancellationToken, int? ended = null,
         (string? Email, string? Name) typed = default, Guid? changed = null) =>
-        new RazorComponentResult<UsersPage>(new
+        UsersPage.Render(new()
         {
             List = await list.HandleAsync(search, page, cancellationToken),
             Search = search,
@@ -149,7 +149,7 @@ internal static class AdministrationEndpoints
             Link = link,
             Ended = ended,
             Changed = changed,
-            typed.Email,
-            typed.Name,
+            Email = typed.Email,
+            Name = typed.Name,
         }).WithStatus(errors);
 }

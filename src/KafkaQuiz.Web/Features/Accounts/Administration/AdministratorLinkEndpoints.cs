@@ -27,7 +27,7 @@ internal static class AdministratorLinkEndpoints
     private static async Task<Results<RazorComponentResult, NotFound>> Show(
         string code, AdministratorLink link, CancellationToken cancellationToken) =>
         await link.IsValidAsync(code, cancellationToken)
-            ? new RazorComponentResult<AdministratorLinkPage>(new { Code = code })
+            ? AdministratorLinkPage.Render(new(code))
             : TypedResults.NotFound();
 
     private static async Task<Results<RedirectHttpResult, NotFound>> Use(

@@ -66,5 +66,5 @@ internal static class MailEndpoints
     private static Results<NoContent, ValidationProblem> Answer(FormErrors errors) => errors.Count == 0 ? TypedResults.NoContent() : errors.ToProblem();
 
     private static RazorComponentResult Page(AddressForm form, FormErrors errors, bool isDone) =>
-        new RazorComponentResult<ConfirmAddressPage>(new { Form = form, Errors = errors, IsDone = isDone }).WithStatus(errors);
+        ConfirmAddressPage.Render(new(form, errors, isDone)).WithStatus(errors);
 }

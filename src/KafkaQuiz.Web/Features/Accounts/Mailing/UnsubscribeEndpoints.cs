@@ -26,8 +26,10 @@ internal static class UnsubscribeEndpoints
     }
 
     private static RazorComponentResult<UnsubscribePage> Page(string? code, bool isValid, bool isDone) =>
-        new(new { Code = code ?? "", IsValid = isValid, IsDone = isDone })
+        UnsubscribePage.Render(new()
         {
-            StatusCode = isValid ? StatusCodes.Status200OK : StatusCodes.Status404NotFound,
-        };
+            Code = code ?? "",
+            IsValid = isValid,
+            IsDone = isDone,
+        }, isValid ? StatusCodes.Status200OK : StatusCodes.Status404NotFound);
 }

@@ -29,7 +29,7 @@ internal static class PasskeyEndpoints
     {
         if (await passkeys.SignInAsync(http, credential, cancellationToken)) return LocalUrl.Redirect(returnUrl);
         var errors = new FormErrors("", SignInTexts.PasskeyRefused);
-        return new RazorComponentResult<SignInPage>(new { Form = new SignInForm(null, null, false, returnUrl), Errors = errors }).WithStatus(errors);
+        return SignInPage.Render(new() { Form = new SignInForm(null, null, false, returnUrl), Errors = errors }).WithStatus(errors);
     }
 
     private static async Task<Results<RedirectHttpResult, RazorComponentResult>> Add(

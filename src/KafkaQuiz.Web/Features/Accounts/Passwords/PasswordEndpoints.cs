@@ -9,7 +9,8 @@ internal static class PasswordEndpoints
 {
     public static void Map(IEndpointRouteBuilder site)
     {
-        site.MapGet("/password/forgot", RazorComponentResult (bool? sent) => new RazorComponentResult<ForgotPasswordPage>(new { Sent = sent ?? false, Errors = new FormErrors() }));
+        site.MapGet("/password/forgot", RazorComponentResult (bool? sent) => ForgotPasswordPage.Render(
+            new(sent ?? false, new FormErrors())));
         site.MapPost("/password/forgot", Forgot).TakeOnce().RequireRateLimiting(RateLimits.SignIn);
         site.MapGet("/password/reset", async (ResetPassword reset, string? user, string? code) => await Page(reset, new(user, code, null), []));
         site.MapPost("/password/reset", Reset).RequireRateLimiting(RateLimits.SignIn).QueuedForHashing();
@@ -19,10 +20,8 @@ internal static class PasswordEndpoints
         HttpContext http, ForgotPassword forgot, [FromForm] string? email) =>
         await forgot.HandleAsync(http, email)
             ? TypedResults.LocalRedirect("/password/forgot?sent=true")
-            : new RazorComponentResult<ForgotPasswordPage>(new { Sent = false, Errors = new FormErrors("", ForgotPassword.NoAddress) })
-            {
-                StatusCode = StatusCodes.Status503ServiceUnavailable,
-            };
+            : ForgotPasswordPage.Render(
+                new(Sent: false, new FormErrors("", ForgotPassword.NoAddress)), StatusCodes.Status503ServiceUnavailable);
 
     private static async Task<Results<RazorComponentResult, RedirectHttpResult>> Reset(
         ResetPassword reset, [FromForm] string? user, [FromForm] string? code, [FromForm] string? password,
@@ -34,5 +33,5 @@ internal static class PasswordEndpoints
     }
 
     private static async Task<RazorComponentResult> Page(ResetPassword reset, ResetPasswordForm form, FormErrors errors) =>
-        new RazorComponentResult<ResetPasswordPage>(new { Form = form, Invited = await reset.FindInvitedAsync(form), Errors = errors }).WithStatus(errors);
+        ResetPasswordPage.Render(new() { Form = form, Invited = await reset.FindInvitedAsync(form), Errors = errors }).WithStatus(errors);
 }

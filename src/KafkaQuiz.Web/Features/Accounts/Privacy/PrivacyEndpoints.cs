@@ -45,5 +45,5 @@ internal static class PrivacyEndpoints
     }
 
     private static RazorComponentResult Page(FormErrors errors, bool agreed) =>
-        new RazorComponentResult<PrivacyPage>(new { Errors = errors, Agreed = agreed }).WithStatus(errors);
+        PrivacyPage.Render(new() { Errors = errors, Agreed = agreed }).WithStatus(errors);
 }

@@ -38,8 +38,7 @@ internal static class AccountEndpoints
 
     public static async Task<RazorComponentResult> Page(
         HttpContext http, AccountOverview overview, FormErrors errors, string? done, CancellationToken cancellationToken) =>
-        new RazorComponentResult<AccountPage>(
-                new { View = await overview.ReadPageAsync(http, cancellationToken), Errors = errors, Done = done })
+        AccountPage.Render(new(await overview.ReadPageAsync(http, cancellationToken), errors, done))
             .WithStatus(errors);
 
     private static async Task<Results<RedirectHttpResult, RazorComponentResult>> After(

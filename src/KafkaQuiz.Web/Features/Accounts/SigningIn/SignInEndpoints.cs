@@ -85,8 +85,8 @@ internal static class SignInEndpoints
     }
 
     private static RazorComponentResult Page(SignInForm form, FormErrors errors, bool hasNewPassword = false) =>
-        new RazorComponentResult<SignInPage>(new { Form = form, Errors = errors, HasNewPassword = hasNewPassword }).WithStatus(errors);
+        SignInPage.Render(new() { Form = form, Errors = errors, HasNewPassword = hasNewPassword }).WithStatus(errors);
 
     private static RazorComponentResult SecondFactorView(bool remember, string? returnUrl, FormErrors errors) =>
-        new RazorComponentResult<SecondFactorPage>(new { Remember = remember, ReturnUrl = returnUrl, Errors = errors }).WithStatus(errors);
+        SecondFactorPage.Render(new(remember, returnUrl, errors)).WithStatus(errors);
 }

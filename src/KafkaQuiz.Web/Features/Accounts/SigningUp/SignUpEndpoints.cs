@@ -33,5 +33,5 @@ internal static class SignUpEndpoints
     }
 
     private static RazorComponentResult Page(SignUpForm form, FormErrors errors, bool isOpen) =>
-        new RazorComponentResult<SignUpPage>(new { Form = form, Errors = errors, IsOpen = isOpen }).WithStatus(errors);
+        SignUpPage.Render(new(form, errors, isOpen)).WithStatus(errors);
 }

@@ -132,10 +132,10 @@ internal sealed class SingleSignOnPages(ExternalLogins logins, FirstExternalSign
     private async Task<IResult> FirstPageAsync(
         HttpContext http, ExternalIdentity identity, string? returnUrl, IFormCollection? form, FormErrors errors)
     {
-        return new RazorComponentResult<FirstSignInPage>(new
+        return FirstSignInPage.Render(new()
         {
             Offer = await first.OfferAsync(identity, returnUrl, http.RequestAborted),
-            identity.Email,
+            Email = identity.Email,
             Name = (string?)form?["name"] ?? identity.Name,
             AccountEmail = (string?)form?["email"],
             Consent = (string?)form?[Agreement.Field],
@@ -145,5 +145,5 @@ internal sealed class SingleSignOnPages(ExternalLogins logins, FirstExternalSign
     }
 
     private static RazorComponentResult<SignInPage> Refuse(string message, string? returnUrl, int status) =>
-        new(new { Form = new SignInForm(null, null, false, returnUrl), Errors = new FormErrors("", message) }) { StatusCode = status };
+        SignInPage.Render(new() { Form = new SignInForm(null, null, false, returnUrl), Errors = new FormErrors("", message) }, status);
 }

@@ -58,7 +58,7 @@ internal static class TokenEndpoints
 
     private static async Task<RazorComponentResult> Page(
         HttpContext http, PersonalTokens tokens, string? created, FormErrors errors, IFormCollection? typed, CancellationToken cancellationToken) =>
-        new RazorComponentResult<TokensPage>(new
+        TokensPage.Render(new()
         {
             Tokens = await tokens.ListAsync(http.User.UserId(), cancellationToken),
             Created = created,

@@ -51,7 +51,7 @@ internal static class TwoFactorEndpoints
         HttpContext http, AuthenticatorApp app, IReadOnlyList<string>? codes, FormErrors errors)
     {
         var (hasPassword, needsSignIn) = await app.GetProofAsync(http);
-        return new RazorComponentResult<TwoFactorPage>(new
+        return TwoFactorPage.Render(new()
         {
             Authenticator = await app.ShowAsync(http),
             Codes = codes,

@@ -31,11 +31,9 @@ internal static class StatusSetup
         .WithSummary("Get the site's status: resources, exams, failures and the last backup");
 
     private static async Task<RazorComponentResult> ShowAsync(HttpContext http, ReadStatus status, ReadSetupSteps steps) =>
-        new RazorComponentResult<StatusPage>(new
-        {
-            OpenSteps = (await steps.HandleAsync(http.User.UserId(), http.RequestAborted)).FindAll(step => !step.IsDone),
-            Status = await status.HandleAsync(http.RequestAborted),
-        });
+        StatusPage.Render(new(
+            OpenSteps: (await steps.HandleAsync(http.User.UserId(), http.RequestAborted)).FindAll(step => !step.IsDone),
+            Status: await status.HandleAsync(http.RequestAborted)));
 
     private static async Task<Ok<SiteStatus>> GetAsync(ReadStatus status, CancellationToken cancellationToken) =>
         TypedResults.Ok(await status.HandleAsync(cancellationToken));

@@ -11,7 +11,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Platform.Api.Input;
 using KafkaQuiz.Web.Platform.Messages;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.Net.Http.Headers;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
@@ -57,10 +56,8 @@ internal sealed class ChangePreview(
         http.Shows(seat.Class.Id);
         var lowered = await AddNamesAsync(seat, change.Lowered, http.RequestAborted);
         var shortened = change.Cuts.ConvertAll(cut => (cut.Exam, AttemptEndTexts.Describe(cut)));
-        return new RazorComponentResult<ChangePreviewPage>(new { Seat = seat, Lowered = lowered, change.Closed, Shortened = shortened })
-        {
-            StatusCode = StatusCodes.Status409Conflict,
-        };
+        return ChangePreviewPage.Render(
+            new() { Seat = seat, Lowered = lowered, Closed = change.Closed, Shortened = shortened }, StatusCodes.Status409Conflict);
     }
 
     /// <summary>A program cannot be asked, so by default its call takes effect, and response headers report the losses.</summary>

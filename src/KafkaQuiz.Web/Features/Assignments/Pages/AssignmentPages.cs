@@ -21,7 +21,6 @@ using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Assignments.Pages;
@@ -107,7 +106,7 @@ internal static class AssignmentPages
         var found = question is null ? content.Questions.FirstOrDefault(first => !withheld.Contains(first.Id)) : content.Question(question);
         if (found is null) return TypedResults.NotFound();
         var bank = content.IsExamOnly(found.Id) ? content.ExamQuestions : content.Bank(found.Section);
-        return new RazorComponentResult<QuestionPreview>(new { Seat = seat, Question = found, Bank = bank });
+        return QuestionPreview.Render(new() { Seat = seat, Question = found, Bank = bank });
     }
 
     private static async Task<IResult> CreateAsync(
@@ -201,10 +200,13 @@ internal static class AssignmentPages
         if (answer is FormErrors && await WaitingRoomEndpoints.BackIfEarlyAsync(http, id, assignment, form, rooms) is { } room)
             return room;
         if (answer.Errors?.Of("accessCode") is not { } error) return Begun(http, id, answer);
-        return new RazorComponentResult<AccessCodePage>(new { ClassId = id, AssignmentId = assignment, AttemptId = attempt, Error = error })
+        return AccessCodePage.Render(new()
         {
-            StatusCode = StatusCodes.Status422UnprocessableEntity,
-        };
+            ClassId = id,
+            AssignmentId = assignment,
+            AttemptId = attempt,
+            Error = error,
+        }, StatusCodes.Status422UnprocessableEntity);
     }
 
     private static async Task<IResult> TryAsync(
@@ -218,10 +220,8 @@ internal static class AssignmentPages
     {
         BegunWork { Attempt: { } begun } => new SeeOther(AttemptPages.Beginning(http, begun)),
         BegunWork { Lab: { } lab } => new SeeOther(LabPages.Address(lab)),
-        FormErrors errors => new RazorComponentResult<NotStarted>(new { Why = errors.Of(""), ClassAddress = ClassPages.Address(classId) })
-        {
-            StatusCode = StatusCodes.Status422UnprocessableEntity,
-        },
+        FormErrors errors => NotStarted.Render(
+            new() { Why = errors.Of("") ?? "", ClassAddress = ClassPages.Address(classId) }, StatusCodes.Status422UnprocessableEntity),
         _ => TypedResults.NotFound(),
     };
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Assignments.Pages;
 
@@ -24,6 +23,6 @@ internal static class PrintPages
         // With the draw in its address, the page stays the same when it is reloaded or returned to.
         if (draw is null) return new SeeOther(Address(paper, paper.Version, key is not null));
         var withheld = await keys.WithheldAsync(http.User, cancellationToken);
-        return new RazorComponentResult<PrintPage>(new { Paper = paper, IsKey = key is not null, Withheld = withheld });
+        return PrintPage.Render(new() { Paper = paper, IsKey = key is not null, Withheld = withheld });
     }
 }

@@ -31,10 +31,16 @@ internal sealed class ShowAssignmentForm(ClassAccess access, AssignedWorks works
                 ? read.ReadBasicAsync(seat, assignment, form, http.RequestAborted)
                 : read.ReadAllAsync(http, seat, assignment, form, errors));
             RazorComponentResult page = isOffline
-                ? new RazorComponentResult<OfflinePage>(
-                    new { Seat = seat, Assignment = assignment, Form = form, Errors = errors, Choices = offered })
-                : new RazorComponentResult<AssignmentPage>(
-                    new { Seat = seat, Assignment = assignment, Form = form, Errors = errors, Choices = offered, course.Content });
+                ? OfflinePage.Render(new() { Seat = seat, Assignment = assignment, Form = form, Errors = errors, Choices = offered })
+                : AssignmentPage.Render(new()
+                {
+                    Seat = seat,
+                    Assignment = assignment,
+                    Form = form,
+                    Errors = errors,
+                    Choices = offered,
+                    Content = course.Content,
+                });
             return page.WithStatus(errors);
         });
 }

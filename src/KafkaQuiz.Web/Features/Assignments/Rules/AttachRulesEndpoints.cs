@@ -47,7 +47,7 @@ internal static class AttachRulesEndpoints
 
     private static async Task<IResult> RenderAsync(HttpContext http, Guid id, Guid assignment, AttachRules rules, FormErrors errors) =>
         await rules.ReadAsync(http.User, id, assignment, http.RequestAborted) is var (seat, found, view)
-            ? new RazorComponentResult<AttachRulesPage>(new { Seat = seat, Assignment = found, View = view, Errors = errors })
+            ? AttachRulesPage.Render(new(seat, found, view, errors))
                 .WithStatus(errors)
             : TypedResults.NotFound();
 

@@ -7,7 +7,6 @@ using KafkaQuiz.Exchange;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
@@ -129,8 +128,8 @@ internal sealed class NoteEditorPages(
             Questions = (await questions.OfferAsync(bank, [], MaxOfferedQuestions, cancellationToken)).Offered,
             Labs = await labs.ListAssignableAsync(bank.UserId, cancellationToken),
         };
-        var parameters = new { State = state, Errors = errors, IsSaved = isSaved, HasConflict = hasConflict };
-        var page = new RazorComponentResult<NoteEditorPage>(parameters).WithStatus(errors);
+        var page = NoteEditorPage.Render(
+            new() { State = state, Errors = errors, IsSaved = isSaved, HasConflict = hasConflict }).WithStatus(errors);
         if (hasConflict) page.StatusCode = StatusCodes.Status409Conflict;
         return page;
     }

@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 
@@ -45,8 +44,8 @@ internal static class NotePages
 
     private static async Task<IResult> RenderAsync(
         Guid reader, OpenNote open, RunItem? answered, NoteReadings readings, CancellationToken cancellationToken) =>
-        new RazorComponentResult<NotePage>(
-            new { Open = open, IsRead = await readings.IsReadAsync(reader, open.Note.Entry.Id, cancellationToken), Checked = answered });
+        NotePage.Render(
+            new() { Open = open, IsRead = await readings.IsReadAsync(reader, open.Note.Entry.Id, cancellationToken), Checked = answered });
 
     private static async Task<IResult> ImageAsync(
         HttpContext http, string key, string name, string hash, ReadNote read, CancellationToken cancellationToken) =>

@@ -76,6 +76,6 @@ internal static class LabSharingEndpoints
     private static async Task<IResult> RenderAsync(InstructorLab lab, ShareLab share, FormErrors errors, CancellationToken cancellationToken)
     {
         var colleagues = await share.ListAsync(lab, cancellationToken);
-        return new RazorComponentResult<LabSharingPage>(new { Lab = lab, Colleagues = colleagues, Errors = errors }).WithStatus(errors);
+        return LabSharingPage.Render(new(lab, colleagues, errors)).WithStatus(errors);
     }
 }

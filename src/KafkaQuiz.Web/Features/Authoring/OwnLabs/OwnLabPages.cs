@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
@@ -81,7 +80,7 @@ internal static class OwnLabPages
         }
 
         return await labs.FindReadableAsync(user, lab, cancellationToken) is { } shared
-            ? new RazorComponentResult<SharedLabPage>(new { Lab = shared, Use = await use.HandleAsync(user, shared, cancellationToken) })
+            ? SharedLabPage.Render(new(shared, await use.HandleAsync(user, shared, cancellationToken)))
             : TypedResults.NotFound();
     }
 
@@ -129,8 +128,7 @@ internal static class OwnLabPages
     private static async Task<IResult> VersionsAsync(HttpContext http, string lab, ManageLabs labs, CancellationToken cancellationToken)
     {
         if (await labs.FindReadableAsync(http.User.UserId(), lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
-        return new RazorComponentResult<LabVersionsPage>(
-            new { Lab = stored, Versions = await labs.ListVersionsAsync(stored, cancellationToken) });
+        return LabVersionsPage.Render(new() { Lab = stored, Versions = await labs.ListVersionsAsync(stored, cancellationToken) });
     }
 
     private static async Task<IResult> DeleteAsync(HttpContext http, string lab, ManageLabs labs, CancellationToken cancellationToken)
@@ -152,6 +150,6 @@ internal static class OwnLabPages
         HttpContext http, ManageLabs labs, FormErrors errors, CancellationToken cancellationToken)
     {
         var owned = await labs.ListAsync(http.User.UserId(), cancellationToken);
-        return new RazorComponentResult<OwnLabListPage>(new { Entries = owned, Errors = errors }).WithStatus(errors);
+        return OwnLabListPage.Render(new(owned, errors)).WithStatus(errors);
     }
 }

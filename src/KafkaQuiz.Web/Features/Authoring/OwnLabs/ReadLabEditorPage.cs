@@ -1,7 +1,6 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
 
@@ -16,16 +15,13 @@ internal sealed class ReadLabEditorPage(ReadLabUse use, LabSessions sessions, Cu
         var definition = OwnLab.Read(state.Yaml, state.Stored.Id, course.Content).Lab;
         ulong? ownSeed = definition is null ? null : await FindOwnSeedAsync(user, definition, cancellationToken);
         int refusedStatus = state.HasConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity;
-        return new RazorComponentResult<LabEditorPage>(new
+        return LabEditorPage.Render(new()
         {
             State = state,
             Use = await use.HandleAsync(user, state.Stored, cancellationToken),
             Preview = definition?.For(ownSeed ?? SampleSeed),
             IsOwnSession = ownSeed is not null,
-        })
-        {
-            StatusCode = state.Refused is null ? null : refusedStatus,
-        };
+        }, state.Refused is null ? null : refusedStatus);
     }
 
     private async Task<ulong?> FindOwnSeedAsync(Guid user, LabDefinition lab, CancellationToken cancellationToken) =>

@@ -70,7 +70,7 @@ internal static class ClassPages
 
     private static async Task<RazorComponentResult> ListPageAsync(
         ClaimsPrincipal user, ClassAccess access, ClassForm form, FormErrors errors, CancellationToken cancellationToken) =>
-        new RazorComponentResult<ClassListPage>(new { Seats = await access.OfAsync(user, all: true, cancellationToken), Form = form, Errors = errors }).WithStatus(errors);
+        ClassListPage.Render(new(await access.OfAsync(user, all: true, cancellationToken), form, errors)).WithStatus(errors);
 
     private static async Task<IResult> CreateAsync(
         HttpContext http, IFormCollection form, CreateClass create, ClassAccess access, CancellationToken cancellationToken)

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Pages;
 
@@ -33,6 +32,6 @@ internal static class CopyPages
 
     private static async Task<IResult> PageAsync(HttpContext http, Guid id, CopyClass copy, CopyForm? typed, FormErrors errors, CancellationToken cancellationToken) =>
         await copy.OfferAsync(http.User, id, cancellationToken) is (var seat, var offered)
-            ? new RazorComponentResult<CopyClassPage>(new { Seat = seat, Form = typed ?? offered, Errors = errors }).WithStatus(errors)
+            ? CopyClassPage.Render(new(seat, typed ?? offered, errors)).WithStatus(errors)
             : TypedResults.NotFound();
 }

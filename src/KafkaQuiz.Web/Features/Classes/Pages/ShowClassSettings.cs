@@ -1,6 +1,5 @@
 using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Assignments;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Pages;
 
@@ -18,7 +17,7 @@ internal sealed class ShowClassSettings(ClassAccess access, KafkaQuizDbContext d
         };
         bool usesSemester = errors.Count > 0 || !string.IsNullOrEmpty(form.Term) || form.DropLowest > 0;
         bool folds = !usesSemester && await database.FoldsSemesterSettingsAsync(seat.Class, http.RequestAborted);
-        return new RazorComponentResult<ClassSettingsPage>(new { Seat = seat, Form = form, Errors = errors, FoldsSemesterSettings = folds })
+        return ClassSettingsPage.Render(new(seat, form, errors, folds))
             .WithStatus(errors);
     }
 }

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Blocked;
 
@@ -16,7 +15,7 @@ internal static class BlockedLearnerPages
     {
         var query = new ClassCompletionQuery(Search: null, Group: null, BlockedLearners.State, Sort: null, Page: null);
         return await report.HandleAsync(http.User, id, query, cancellationToken) is { } table
-            ? new RazorComponentResult<BlockedLearnersPage>(new { Table = table })
+            ? BlockedLearnersPage.Render(table)
             : TypedResults.NotFound();
     }
 }

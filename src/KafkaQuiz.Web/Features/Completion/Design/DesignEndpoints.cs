@@ -51,7 +51,7 @@ internal static class DesignEndpoints
     internal sealed record CourseHoursJson(decimal? Hours);
 
     private static async Task<IResult> ShowAsync(string? saved, CertificateDesigns designs, CancellationToken cancellationToken) =>
-        new RazorComponentResult<DesignPage>(new { Design = await designs.ReadAsync(cancellationToken), IsSaved = saved is not null });
+        DesignPage.Render(new() { Design = await designs.ReadAsync(cancellationToken), IsSaved = saved is not null });
 
     private static async Task<IResult> SaveAsync(
         HttpContext http, IFormCollection form, CertificateDesigns designs, CancellationToken cancellationToken)
@@ -59,8 +59,8 @@ internal static class DesignEndpoints
         var change = new DesignChange(await ReadImageAsync(Logo), await ReadImageAsync(Seal), form["hours"]);
         var errors = await designs.ChangeAsync(http.User.UserId(), change, cancellationToken);
         if (errors.Count == 0) return new SeeOther(Address + "?saved=1");
-        var parameters = new { Design = await designs.ReadAsync(cancellationToken), change.Hours, Errors = errors };
-        return new RazorComponentResult<DesignPage>(parameters).WithStatus(errors);
+        return DesignPage.Render(
+            new() { Design = await designs.ReadAsync(cancellationToken), Hours = change.Hours, Errors = errors }).WithStatus(errors);
 
         async Task<byte[]?> ReadImageAsync(string name)
         {

@@ -37,7 +37,7 @@ internal static class GroundsEndpoints
     private static async Task<IResult> ShowAsync(
         HttpContext http, Guid id, ClassCompletionReport report, CancellationToken cancellationToken) =>
         await report.HandleAsync(http.User, id, ClassCompletionQuery.Everybody, cancellationToken) is { Seat.Manages: true } table
-            ? new RazorComponentResult<CompletionReviewPage>(new { Table = table })
+            ? CompletionReviewPage.Render(new() { Table = table })
             : TypedResults.NotFound();
 
     private static async Task<IResult> DecideAsync(
@@ -60,8 +60,7 @@ internal static class GroundsEndpoints
 
         var table = await report.HandleAsync(http.User, id, ClassCompletionQuery.Everybody, cancellationToken);
         if (answer is not FormErrors errors || table is not { Seat.Manages: true }) return TypedResults.NotFound();
-        var parameters = new { Table = table, Member = member, Reason = reason, Errors = errors };
-        return new RazorComponentResult<CompletionReviewPage>(parameters).WithStatus(errors);
+        return CompletionReviewPage.Render(new() { Table = table, Member = member, Reason = reason, Errors = errors }).WithStatus(errors);
     }
 
     private static async Task<Results<Ok<IReadOnlyList<CompletionToReviewJson>>, NotFound>> ListAsync(

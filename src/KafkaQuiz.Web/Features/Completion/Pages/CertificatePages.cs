@@ -65,20 +65,21 @@ internal static class CertificatePages
 
         var newest = await own.FindAsync(http.User.UserId(), cancellationToken);
         string? rosterName = await names.SuggestForFormAsync(http.User, classId: null, newest, cancellationToken);
-        return new RazorComponentResult<NamePage>(new { Own = newest, RosterName = rosterName, Errors = errors, Typed = name })
+        return NamePage.Render(new() { Own = newest, RosterName = rosterName, Errors = errors, Typed = name })
             .WithStatus(errors);
     }
 
     /// <summary>The form; a number that was typed leads to its certificate.</summary>
     private static IResult Look(string? number) => CertificateNumber.Read(number) is { } read
         ? TypedResults.LocalRedirect(CertificateAddress.Of(read))
-        : new RazorComponentResult<CheckPage>(new { Typed = number }) { StatusCode = number is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity };
+        : CheckPage.Render(new() { Typed = number }, number is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity);
 
     private static async Task<RazorComponentResult> CheckAsync(HttpContext http, string number, CheckCertificate check, CancellationToken cancellationToken)
     {
         // Whoever has the number may read the name; a search engine has no business with it.
         http.Response.Headers["X-Robots-Tag"] = "noindex";
         var found = await check.HandleAsync(number, cancellationToken);
-        return new RazorComponentResult<CheckPage>(new { Typed = number, Found = found }) { StatusCode = found is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK };
+        return CheckPage.Render(
+            new() { Typed = number, Found = found }, found is null ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
     }
 }

@@ -32,7 +32,8 @@ internal static class ReportPages
         BulkEndpoints.MapPages(report);
         var admin = site.MapGroup("/admin").RequireAuthorization(AccountPolicies.Administrator);
         admin.MapGet("/certificates/{number}/revoke", async Task<Results<RazorComponentResult, NotFound>> (string number, CheckCertificate check, CancellationToken cancellationToken) =>
-            await check.HandleAsync(number, cancellationToken) is { } found ? new RazorComponentResult<RevokePage>(new { Certificate = found }) : TypedResults.NotFound());
+            await check.HandleAsync(number, cancellationToken) is { } found ? RevokePage.Render(
+                new() { Certificate = found }) : TypedResults.NotFound());
         admin.MapPost("/certificates/{number}/revoke", RevokeAsync);
         admin.MapPost("/issuer-key", async (HttpContext http, IssuerKeys keys, CancellationToken cancellationToken) =>
         {
@@ -73,7 +74,9 @@ internal static class ReportPages
         if (errors is null) return TypedResults.NotFound();
         var certificate = await check.HandleAsync(number, cancellationToken);
         if (errors.Count == 0) return TypedResults.LocalRedirect($"{Address}?done=revoked&of={(certificate?.Class is null ? "" : Classes)}&search={Uri.EscapeDataString(number)}");
-        return new RazorComponentResult<RevokePage>(new { Certificate = certificate, Errors = errors, Reason = reason, Replace = replace is not null }).WithStatus(errors);
+        if (certificate is null) return TypedResults.NotFound();
+        return RevokePage.Render(
+            new() { Certificate = certificate, Errors = errors, Reason = reason, Replace = replace is not null }).WithStatus(errors);
     }
 
     private static async Task<RazorComponentResult> PageAsync(
@@ -87,7 +90,7 @@ internal static class ReportPages
         // The chart needs the whole class. It comes first, so that the rows are taken from the same reading.
         var pace = await deadlines.ReadPaceAsync(chosen?.Id, cancellationToken);
         var (rows, total) = await completions.HandleAsync(http.User, filter, page ?? 1, cancellationToken);
-        return new RazorComponentResult<CompletionsPage>(new
+        return CompletionsPage.Render(new()
         {
             Rows = rows,
             Total = total,

@@ -55,17 +55,15 @@ internal static class ValidityEndpoints
         if (lifted > 0)
         {
             var stored = await validity.ReadSettingsAsync(id, cancellationToken);
-            return new RazorComponentResult<ValidityPage>(new { Seat = seat, Settings = stored, Typed = typed, Lifted = lifted })
-            {
-                StatusCode = StatusCodes.Status409Conflict,
-            };
+            return ValidityPage.Render(
+                new() { Seat = seat, Settings = stored, Typed = typed, Lifted = lifted }, StatusCodes.Status409Conflict);
         }
 
         var answer = await validity.HandleAsync(http.User, id, typed, cancellationToken);
         if (answer is not FormErrors errors) return new SeeOther($"{ClassPages.Address(id)}/schedule?saved=validity#validity");
 
         var settings = await validity.ReadSettingsAsync(id, cancellationToken);
-        return new RazorComponentResult<ValidityPage>(new { Seat = seat, Settings = settings, Typed = typed, Errors = errors })
+        return ValidityPage.Render(new() { Seat = seat, Settings = settings, Typed = typed, Errors = errors })
             .WithStatus(errors);
     }
 }

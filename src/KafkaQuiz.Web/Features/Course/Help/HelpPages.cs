@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Course.Help;
 
@@ -29,13 +28,13 @@ internal static partial class HelpPages
     private static IResult Show(string guide)
     {
         if (!Guide.Names.Contains(guide)) return TypedResults.NotFound();
-        return new RazorComponentResult<GuidePage>(new { Name = guide, Guide = Load(Language.Current, guide) });
+        return GuidePage.Render(new(guide, Load(Language.Current, guide)));
     }
 
     private static IResult ShowReference(string page)
     {
         if (!Guide.ReferenceNames.Contains(page)) return TypedResults.NotFound();
-        return new RazorComponentResult<GuidePage>(new { Name = Guide.Reference, Guide = Load(Guide.Reference, page) });
+        return GuidePage.Render(new(Guide.Reference, Load(Guide.Reference, page)));
     }
 
     private static IResult ShowImage(HttpContext http, string language, string file)

@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Features.Exams.Live;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace KafkaQuiz.Web.Features.Exams.ExtraTime;
@@ -68,7 +67,7 @@ internal static class TimePages
         HttpContext http, Guid id, Guid assignment, ClassMembers members, AssignedWorks works, ListTimeGrants grants, TimeForm form,
         string minutes, FormErrors errors, GivenTime? given, CancellationToken cancellationToken) =>
         await members.HandleAsync(http.User, id, cancellationToken) is { } list && await works.FindAsync(list.Seat, assignment, cancellationToken) is { } found
-            ? new RazorComponentResult<TimePage>(new
+            ? TimePage.Render(new()
             {
                 List = list,
                 Assignment = found,

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Rooms;
@@ -72,14 +71,13 @@ internal sealed class ExamGate(RequestDelegate next, IDatabaseReader reader, Rec
             return TypedResults.Problem(detail, statusCode: Status, title: title, extensions: extensions);
         }
 
-        var parameters = new
+        return ExamGatePage.Render(new()
         {
             Restriction = restriction,
             Title = title,
             Detail = detail,
             ExamAddress = attempt.Lab is null ? AttemptPages.Address(attempt.WorkId) : LabPages.Address(attempt.Lab),
             HasUnsavedForm = restriction == OutsideNetwork && HttpMethods.IsPost(http.Request.Method),
-        };
-        return new RazorComponentResult<ExamGatePage>(parameters) { StatusCode = Status };
+        }, Status);
     }
 }

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Exams.Sittings;
 
@@ -28,7 +27,7 @@ internal static class SittingPages
         if (await edit.ListAsync(http.User, id, assignment, cancellationToken) is not { } list) return TypedResults.NotFound();
         var edited = list.Exam.GetSittings().Find(stored => stored.Id == sitting);
         var form = edited is null ? SittingForm.Empty : SittingForm.From(edited, new ClassCalendar(list.Seat.Class).Zone);
-        return new RazorComponentResult<SittingsPage>(new { List = list, EditedId = edited?.Id, Form = form });
+        return SittingsPage.Render(new() { List = list, EditedId = edited?.Id, Form = form });
     }
 
     private static async Task<IResult> SaveAsync(
@@ -46,7 +45,7 @@ internal static class SittingPages
         if (answer.IsDone) return new SeeOther(http.Request.Path);
         if (answer is not FormErrors errors || await edit.ListAsync(http.User, id, assignment, cancellationToken) is not { } list)
             return TypedResults.NotFound();
-        return new RazorComponentResult<SittingsPage>(new { List = list, EditedId = sitting, Form = typed, Errors = errors })
+        return SittingsPage.Render(new() { List = list, EditedId = sitting, Form = typed, Errors = errors })
             .WithStatus(errors);
     }
 }

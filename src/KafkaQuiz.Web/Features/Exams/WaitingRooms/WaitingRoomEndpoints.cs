@@ -62,7 +62,7 @@ internal static class WaitingRoomEndpoints
         // A pass no longer admits once the instructor has changed the code.
         string? code = passes.Read(http.User, assignment, pass);
         bool isAdmitted = room.Enter(work, code) is null;
-        return new RazorComponentResult<WaitingRoomPage>(new { Work = work, IsAdmitted = isAdmitted, AccessCode = code, Pass = pass });
+        return WaitingRoomPage.Render(new() { Work = work, IsAdmitted = isAdmitted, AccessCode = code, Pass = pass });
     }
 
     private static async Task<IResult> EnterAsync(
@@ -74,10 +74,7 @@ internal static class WaitingRoomEndpoints
         if (room.Enter(work, form["accessCode"]) is { } error)
         {
             await refusals.HandleAsync(assignment, http.User.UserId(), RefusalCause.WrongCode, cancellationToken);
-            return new RazorComponentResult<WaitingRoomPage>(new { Work = work, Error = error })
-            {
-                StatusCode = StatusCodes.Status422UnprocessableEntity,
-            };
+            return WaitingRoomPage.Render(new() { Work = work, Error = error }, StatusCodes.Status422UnprocessableEntity);
         }
 
         return new SeeOther(Address(id, assignment, passes.Create(http.User, assignment, work.AccessCode)));

@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Pages;
@@ -40,7 +39,7 @@ internal static class GradeImportPages
         HttpContext http, Guid id, Guid assignment, ClassAccess access, AssignedWorks works, IFormCollection? form, FormErrors errors, CancellationToken cancellationToken,
         string? sheet = null) =>
         await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken) is { } seat && await works.FindAsync(seat, assignment, cancellationToken) is { } found
-            ? new RazorComponentResult<GradeImportPage>(new
+            ? GradeImportPage.Render(new()
             {
                 Seat = seat,
                 Assignment = found,
@@ -69,7 +68,7 @@ internal static class GradeImportPages
         if (SheetChoice.HasSameSheet(form)) choice = choice with { ColumnLetter = form["gradeColumn"], CommentColumn = form["commentColumn"] };
         return await previews.HandleAsync(http.User, id, assignment, content, choice, cancellationToken) switch
         {
-            GradesPreview preview => new RazorComponentResult<GradePreviewPage>(new
+            GradesPreview preview => GradePreviewPage.Render(new()
             {
                 Preview = preview,
                 File = new ReadOnlyMemory<byte>(file),

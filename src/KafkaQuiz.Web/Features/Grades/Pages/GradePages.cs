@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Teaching.Learners;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Pages;
 
@@ -45,7 +44,7 @@ internal static class GradePages
 
     private static async Task<IResult> RenderWorkAsync(
         HttpContext http, WorkView view, ReadWorkDetails details, IFormCollection? form, FormErrors errors, ShownGrading? grading) =>
-        new RazorComponentResult<WorkPage>(new
+        WorkPage.Render(new()
         {
             View = view,
             Details = await details.HandleAsync(view, http.RequestAborted),
@@ -105,7 +104,7 @@ internal static class GradePages
     private static async Task<IResult> AnswersAsync(
         HttpContext http, Guid id, Guid attempt, MemberWork work, string minutes, FormErrors errors, CancellationToken cancellationToken) =>
         await work.AnswersAsync(http.User, id, attempt, cancellationToken) is (var seat, var assigned, var run)
-            ? new RazorComponentResult<AnswersPage>(new
+            ? AnswersPage.Render(new()
             {
                 Seat = seat,
                 Assigned = assigned,

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Web.Features.Grades.Totals.Pages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 
@@ -17,7 +16,7 @@ internal static class GradeLockFilter
         {
             var errors = GradeLock.Check(refusal.Classroom)!;
             if (context.HttpContext.Request.Path.StartsWithSegments("/api")) return errors.ToProblem();
-            return new RazorComponentResult<GradesLockedPage>(new { Class = refusal.Classroom, Errors = errors }).WithStatus(errors);
+            return GradesLockedPage.Render(new(refusal.Classroom, errors)).WithStatus(errors);
         }
     }
 }

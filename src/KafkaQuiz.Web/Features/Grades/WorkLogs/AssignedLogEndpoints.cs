@@ -62,7 +62,7 @@ internal static class AssignedLogEndpoints
         if (found is null) return TypedResults.NotFound();
 
         var neighbours = await others.HandleAsync(found.Work, http.RequestAborted);
-        return new RazorComponentResult<AssignedLogPage>(new { View = found, Neighbours = neighbours, Typed = typed, Errors = errors })
+        return AssignedLogPage.Render(new() { View = found, Neighbours = neighbours, Typed = typed, Errors = errors })
             .WithStatus(errors);
     }
 

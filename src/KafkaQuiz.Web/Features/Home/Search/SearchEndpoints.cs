@@ -55,7 +55,7 @@ internal static class SearchEndpoints
             found = new(await search.RunAsync(site => site.HandleAsync(index, http.User, query, cancellationToken)), index, content);
         }
 
-        return new RazorComponentResult<SearchPage>(new { Query = query, Found = found });
+        return SearchPage.Render(new() { Query = query, Found = found });
     }
 
     private static async Task<Ok<SearchResultsJson>> FindAsync(

@@ -37,8 +37,7 @@ internal static class HomeScene
                 ReplicaRecords = frame.Logs.ToDictionary(log => (topic, 0, log.Key), log => log.Value),
                 Colours = colours,
             };
-            html.Add(await Fragment.RenderAsync<ScenePicture>(
-                services, (nameof(ScenePicture.Drawing), drawing), (nameof(ScenePicture.Command), frame.Command)));
+            html.Add(await Fragment.RenderAsync(services, ScenePicture.Of(drawing, frame.Command)));
         }
 
         return Rendered[Language.Current] = html;

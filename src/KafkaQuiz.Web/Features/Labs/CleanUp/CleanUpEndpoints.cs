@@ -48,7 +48,7 @@ internal static class CleanUpEndpoints
             : new SeeOther(LabPages.Address(lab));
 
     private static RazorComponentResult<CleanUpPage> Render(string lab, Guid session, CleanUpCluster.Result result, string? notice = null) =>
-        new(new { Lab = lab, Session = session, result.View, Problem = result.Problem?.Shown() ?? notice });
+        CleanUpPage.Render(new() { Lab = lab, Session = session, View = result.View, Problem = result.Problem?.Shown() ?? notice });
 
     private static async Task<Results<Ok<CleanUpView>, ProblemHttpResult>> ListAsync(
         HttpContext http, Guid session, CleanUpCluster cleanUp) =>

@@ -38,7 +38,7 @@ internal static class IncidentPages
             {
                 var snapshot = await simulation.GetSnapshotAsync();
                 shownSamples = snapshot.Samples.Count;
-                var html = await Fragment.RenderAsync<IncidentCharts>(services, (nameof(IncidentCharts.Snapshot), snapshot));
+                var html = await Fragment.RenderAsync(services, IncidentCharts.Of(snapshot));
                 yield return new SseItem<string>(html, "picture");
             }
 
@@ -85,9 +85,7 @@ internal static class IncidentPages
         var bench = http.User.FindUserId() is { } learner ? await work.FindAsync(learner, session, cancellationToken) : null;
         if (await IncidentView.ReadAsync(bench?.Bench) is not { } incident)
             return TypedResults.NotFound();
-        return await Fragment.ToResultAsync<IncidentUpdate>(
-            http.RequestServices,
-            (nameof(IncidentUpdate.Incident), incident),
-            (nameof(IncidentUpdate.Path), $"{LabPages.Address(lab)}/sessions/{session}"));
+        return await Fragment.ToResultAsync(
+            http.RequestServices, IncidentUpdate.Of(incident, $"{LabPages.Address(lab)}/sessions/{session}"));
     }
 }

@@ -52,7 +52,7 @@ internal static class LabPages
     public static string Address(string lab) => $"/labs/{lab}";
 
     private static async Task<IResult> ListAsync(HttpContext http, CurrentCourse course, LabRecords records, CancellationToken cancellationToken) =>
-        new RazorComponentResult<LabList>(new
+        LabList.Render(new()
         {
             Labs = course.Content.Full.Labs,
             Content = course.Content,
@@ -72,8 +72,13 @@ internal static class LabPages
         if (http.Request.Query.TryGetValue(UnsavedField, out var purpose))
             return ShowUnsaved(model, typed, isConfirming: purpose == Confirm);
         return typed.Count > 0 && model.Run is { } run && SaveAnswers.ProblemsOf(run, typed) is { Count: > 0 } problems
-            ? new RazorComponentResult<LabPage>(new { View = model, Answers = typed.Where(answer => problems.ContainsKey(answer.Key)).ToDictionary(), AnswerProblems = problems })
-            : new RazorComponentResult<LabPage>(new { View = model });
+            ? LabPage.Render(new()
+            {
+                View = model,
+                Answers = typed.Where(answer => problems.ContainsKey(answer.Key)).ToDictionary(),
+                AnswerProblems = problems,
+            })
+            : LabPage.Render(new() { View = model });
     }
 
     /// <summary>The address of the page with answers that are not saved.</summary>
@@ -94,7 +99,7 @@ internal static class LabPages
     }
 
     private static RazorComponentResult<LabPage> ShowUnsaved(LabViewModel model, Dictionary<string, string?> typed, bool isConfirming) =>
-        new(new { View = model, Answers = typed, IsConfirming = isConfirming });
+        LabPage.Render(new() { View = model, Answers = typed, IsConfirming = isConfirming });
 
     private static async Task<IResult> StartAsync(
         HttpContext http, string lab, IFormCollection form, Guests guests, StartLab start, StartPractice practice, StartRelay relay,
@@ -167,7 +172,8 @@ internal static class LabPages
         var again = Address(lab) + QueryString.Create(result.Problems.Keys.Select(id => KeyValuePair.Create(AnswerField + id, typed[id])));
         if (again.Length <= LongestAddress) return new SeeOther(again);
         if (await view.OfAsync(user, lab, cancellationToken) is not { } model) return TypedResults.NotFound();
-        return new RazorComponentResult<LabPage>(new { View = model, Answers = typed, AnswerProblems = result.Problems }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
+        return LabPage.Render(
+            new() { View = model, Answers = typed, AnswerProblems = result.Problems }, StatusCodes.Status422UnprocessableEntity);
     }
 
     /// <summary>
@@ -215,9 +221,11 @@ internal static class LabPages
     {
         if (await view.OfAsync(learner, http.User.HasAccount(), lab, cancellationToken) is not { } model)
             return TypedResults.NotFound();
-        return new RazorComponentResult<LabPage>(new { View = model, Problem = problem, Typed = typed })
+        return LabPage.Render(new()
         {
-            StatusCode = problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity,
-        };
+            View = model,
+            Problem = problem,
+            Typed = typed,
+        }, problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity);
     }
 }

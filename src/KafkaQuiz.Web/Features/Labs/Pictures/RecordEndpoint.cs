@@ -2,7 +2,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Workbench;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
@@ -31,7 +30,7 @@ internal static class RecordEndpoint
         if (found?.Partitions.ElementAtOrDefault(index) is not { } log) return TypedResults.NotFound();
         var record = await cluster.ReadRecordAsync(topic, index, at);
         var records = await ClusterRecords.OpenToDecodeAsync(cluster, record?.Record.Key, record?.Record.Value);
-        return new RazorComponentResult<RecordPage>(new
+        return RecordPage.Render(new()
         {
             Topic = topic,
             Partition = log,

@@ -83,7 +83,7 @@ internal static class PlaygroundPages
     private static RedirectHttpResult SignIn(string back) => TypedResults.LocalRedirect($"/sign-in?returnUrl={Uri.EscapeDataString(back)}");
 
     private static RazorComponentResult<PlaygroundStart> Refuse(PlaygroundScene? scene, LocalizedText problem) =>
-        new(new { Scene = scene, Problem = problem.Shown() }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
+        PlaygroundStart.Render(new() { Scene = scene, Problem = problem.Shown() }, StatusCodes.Status422UnprocessableEntity);
 
     private static async Task<IResult> ActAsync(
         HttpContext http, Guid session, IFormCollection form, ActInPlayground act, PracticeBenches benches,

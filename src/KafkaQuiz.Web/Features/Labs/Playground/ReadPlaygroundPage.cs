@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Labs.Playground;
 
@@ -29,13 +28,13 @@ internal sealed class ReadPlaygroundPage(
                     var played = await LevelView.ReadAsync(current, level, bench.Bench, hasFailed: problem is not null, form["line"]);
                     var read = await progress.OfAsync(course.Content, http.User.UserId(), cancellationToken);
                     played = played with { HasBegunCourse = read.Course.HasBegun };
-                    return new RazorComponentResult<LevelPage>(new { View = played, Problem = problem }) { StatusCode = status };
+                    return LevelPage.Render(new() { View = played, Problem = problem }, status);
                 }
 
                 var view = new PlaygroundView(current, bench, await bench.LookAsync());
                 return current.Note is null
-                    ? new RazorComponentResult<PlaygroundPage>(new { View = view, Problem = problem }) { StatusCode = status }
-                    : new RazorComponentResult<NotePlaygroundPage>(new { View = view, Problem = problem }) { StatusCode = status };
+                    ? PlaygroundPage.Render(new() { View = view, Problem = problem }, status)
+                    : NotePlaygroundPage.Render(new() { View = view, Problem = problem }, status);
             }
 
             isKept = !benches.IsDamaged(current.Id);
@@ -45,9 +44,6 @@ internal sealed class ReadPlaygroundPage(
         // Somebody who goes from one level to another has never heard of a playground, and loses nothing.
         bool isBetweenLevels = wanted?.Level is not null && current?.Scene?.Level is not null;
         bool warns = isKept && !isBetweenLevels;
-        return new RazorComponentResult<PlaygroundStart>(new { Scene = wanted, HasPlayground = warns, Problem = problem })
-        {
-            StatusCode = status,
-        };
+        return PlaygroundStart.Render(new() { Scene = wanted, HasPlayground = warns, Problem = problem }, status);
     }
 }

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
@@ -60,7 +59,7 @@ internal static class PracticePages
         string question = result.Problem!.Shown();
         return IsQuiet(http)
             ? TypedResults.Problem(question, statusCode: StatusCodes.Status409Conflict)
-            : new RazorComponentResult<FastForwardPage>(new { Lab = lab, Session = session, Seconds = seconds, Question = question });
+            : FastForwardPage.Render(new() { Lab = lab, Session = session, Seconds = seconds, Question = question });
     }
 
     private static Task<IResult> UndoAsync(
@@ -129,12 +128,8 @@ internal static class PracticePages
     /// <summary>The files as they are now, for a page whose terminal may have changed them.</summary>
     private static async Task<IResult> FilesAsync(HttpContext http, string lab, Guid session, WorkPractice work, CancellationToken cancellationToken) =>
         http.User.FindUserId() is { } learner && await work.FindTerminalsAsync(learner, session, cancellationToken) is { } bench
-            ? await Fragment.ToResultAsync<FilesPanel>(
-                http.RequestServices,
-                (nameof(FilesPanel.Files), bench.Terminals[0].Session.Files),
-                (nameof(FilesPanel.Path), $"{LabPages.Address(lab)}/sessions/{session}"),
-                (nameof(FilesPanel.Live), true),
-                (nameof(FilesPanel.Asked), bench.Asked))
+            ? await Fragment.ToResultAsync(
+                http.RequestServices, FilesPanel.Of(bench.Terminals[0].Session.Files, $"{LabPages.Address(lab)}/sessions/{session}", live: true, bench.Asked))
             : TypedResults.NotFound();
 
     private static Task<IResult> SaveFileAsync(

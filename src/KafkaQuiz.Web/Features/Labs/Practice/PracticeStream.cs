@@ -33,12 +33,7 @@ internal sealed class PracticeStream(CurrentCourse course, LabQueues queues)
             await queues.Pictures.WaitAsync(cancellationToken);
             if (clusterChange.IsCompleted) clusterChange = bench.Bench.Machine.WaitForChangeAsync(await LatestAsync(), cancellationToken);
             askedChange = bench.WhenAskedChanges;
-            var html = await Fragment.RenderAsync<PicturePanel>(
-                services,
-                (nameof(PicturePanel.Picture), await bench.LookAsync()),
-                (nameof(PicturePanel.Path), path),
-                (nameof(PicturePanel.Taught), taught),
-                (nameof(PicturePanel.Live), true));
+            var html = await Fragment.RenderAsync(services, PicturePanel.Of(await bench.LookAsync(), path, taught: taught, live: true));
             if (html != shown) yield return new SseItem<string>(shown = html, "picture");
             await Task.Delay(Between - Settle, cancellationToken);
         }

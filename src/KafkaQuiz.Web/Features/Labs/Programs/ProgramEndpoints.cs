@@ -50,7 +50,7 @@ internal static class ProgramEndpoints
             var run = await bench.Bench.ProgramRuns.ReadAsync();
             var current = (run.State, run.Round, run.Events.Count, run.Notice);
             if (!current.Equals(shown))
-                yield return new SseItem<string>(await Fragment.RenderAsync<RunStatus>(services, (nameof(RunStatus.Run), run)), "run");
+                yield return new SseItem<string>(await Fragment.RenderAsync(services, RunStatus.Of(run)), "run");
             shown = current;
             await Task.Delay(PollInterval, cancellationToken);
             await activity.WaitAsync(cancellationToken);
@@ -59,7 +59,7 @@ internal static class ProgramEndpoints
 
     /// <summary>The event <c>run-suspended</c>: the HTML that replaces a run which the page still shows as unfinished.</summary>
     public static async Task<SseItem<string>> RenderSuspensionAsync(IServiceProvider services) =>
-        new(await Fragment.RenderAsync<RunStatus>(services, (nameof(RunStatus.Run), new ProgramRun(RunState.Slept))), "run-suspended");
+        new(await Fragment.RenderAsync(services, RunStatus.Of(new ProgramRun(RunState.Slept))), "run-suspended");
 
     private static async Task<IResult> PrepareFromPageAsync(
         HttpContext http, string lab, Guid session, PrepareRun prepare, LabView view, CancellationToken cancellationToken) =>

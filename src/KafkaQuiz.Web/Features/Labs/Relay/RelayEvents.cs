@@ -51,8 +51,7 @@ internal sealed class RelayEvents(
             status = status with { IsCommandExpired = codeExpiry <= time.GetUtcNow() };
             if (status != shown)
             {
-                string html = await Fragment.RenderAsync<RelaySteps>(
-                    services, (nameof(RelaySteps.Run), run), (nameof(RelaySteps.Status), status));
+                string html = await Fragment.RenderAsync(services, RelaySteps.Of(run, status));
                 yield return new SseItem<string>(html, "relay");
                 bool hasMoved = shown is not null && status is { IsConnected: true, Servers: null };
                 if (hasMoved) yield break;
@@ -83,7 +82,7 @@ internal sealed class RelayEvents(
         while (true)
         {
             var picture = await pictures.TakeAsync(run, bench, cancellationToken);
-            string html = await Fragment.RenderAsync<RelayPicture>(services, (nameof(RelayPicture.Picture), picture));
+            string html = await Fragment.RenderAsync(services, RelayPicture.Of(picture));
             if (html != shown) yield return new SseItem<string>(shown = html, "picture");
             await Task.Delay(PictureInterval, cancellationToken);
         }

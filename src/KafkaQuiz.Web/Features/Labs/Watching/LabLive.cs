@@ -101,13 +101,8 @@ internal static class LabLive
 
             var view = await tasks.RunAsync(read => read.HandleAsync(run, latest, best, cancellationToken));
             best = view.EarlierBest ?? (LearnerVerdicts.IsComparable(view.Verdict) ? view.Verdict.Points : null);
-            string html = await Fragment.RenderAsync<LiveTasks>(
-                services,
-                (nameof(LiveTasks.Run), view.Run),
-                (nameof(LiveTasks.Verdict), view.Verdict),
-                (nameof(LiveTasks.Next), view.Next),
-                (nameof(LiveTasks.EarlierBest), view.EarlierBest),
-                (nameof(LiveTasks.IsPassed), view.IsPassed));
+            string html = await Fragment.RenderAsync(
+                services, LiveTasks.Of(view.Run, view.Verdict, view.Next, view.EarlierBest, view.IsPassed));
             yield return new SseItem<string>(html, "tasks");
         }
     }

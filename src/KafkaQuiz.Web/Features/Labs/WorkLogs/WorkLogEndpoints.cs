@@ -38,7 +38,7 @@ internal static class WorkLogEndpoints
         HttpContext http, string lab, Guid session, int? step, int? page, ReadOwnLog logs, CancellationToken cancellationToken)
     {
         var own = await logs.HandleAsync(http.User.UserId(), session, new(step, page), cancellationToken);
-        return own?.LabId == lab ? new RazorComponentResult<OwnLogPage>(new { Own = own }) : TypedResults.NotFound();
+        return own?.LabId == lab ? OwnLogPage.Render(own) : TypedResults.NotFound();
     }
 
     private static async Task<Results<Ok<WorkLogJson>, NotFound, ProblemHttpResult>> GetAsync(

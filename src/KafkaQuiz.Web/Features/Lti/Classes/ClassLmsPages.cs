@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Classes;
@@ -37,7 +36,7 @@ internal static class ClassLmsPages
             "columns" => T("곧 성적 열을 만듭니다. 잠시 뒤 새로 고침해 결과를 확인하세요.", "The columns will be created shortly. Reload this page in a moment."),
             _ => null,
         };
-        return new RazorComponentResult<ClassLmsPage>(new { View = view, Errors = new FormErrors(), Confirmation = confirmation });
+        return ClassLmsPage.Render(new() { View = view, Errors = new FormErrors(), Confirmation = confirmation });
     }
 
     private static async Task<IResult> SyncRosterAsync(
@@ -54,7 +53,7 @@ internal static class ClassLmsPages
         HttpContext http, Guid id, FormErrors? errors, ReadClassLms lms, CancellationToken cancellationToken)
     {
         if (errors is null || await lms.HandleAsync(http.User, id, cancellationToken) is not { } view) return TypedResults.NotFound();
-        return new RazorComponentResult<ClassLmsPage>(new { View = view, Errors = errors }).WithStatus(errors);
+        return ClassLmsPage.Render(new() { View = view, Errors = errors }).WithStatus(errors);
     }
 
     private static async Task<IResult> ResendAsync(

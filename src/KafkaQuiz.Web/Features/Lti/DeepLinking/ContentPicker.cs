@@ -34,12 +34,12 @@ internal sealed class ContentPicker(PickContent pick, LaunchRefusals refusals, T
             errors = answer.Errors ?? [];
         }
 
-        return new RazorComponentResult<PickContentPage>(new
+        return PickContentPage.Render(new()
         {
-            launch.Address,
+            Address = launch.Address,
             ClassName = launch.Class!.Name,
             Choices = await pick.ListAsync(launch.Class, mayAssign, http.RequestAborted),
-            launch.Message.DeepLinking!.AcceptsMany,
+            AcceptsMany = launch.Message.DeepLinking!.AcceptsMany,
             MayAssign = mayAssign,
             Categories = launch.Class.GetCategories(),
             Selection = selection,
@@ -70,7 +70,7 @@ internal sealed class ContentPicker(PickContent pick, LaunchRefusals refusals, T
         // All of the LMS's origins: browsers apply form-action to the redirects that follow, too.
         http.AllowedOrigins().FormTargets = launch.Registration.Origins();
         string token = await keys.SignAsync(claims, http.RequestAborted);
-        return new RazorComponentResult<ReturnToLmsPage>(new { request.ReturnUrl, Token = token });
+        return ReturnToLmsPage.Render(new() { ReturnUrl = request.ReturnUrl, Token = token });
     }
 
     private static Dictionary<string, object> ToItem(PickedContent content, PendingLaunch launch, string url)

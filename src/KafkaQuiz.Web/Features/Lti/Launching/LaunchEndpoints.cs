@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Primitives;
 
@@ -52,7 +51,7 @@ internal static class LaunchEndpoints
                 string again = QueryHelpers.AddQueryString(LoginPath, login);
                 if (read(CookieCheck).Count == 0) return new SeeOther($"{again}&{CookieCheck}=1");
                 http.AllowedOrigins().FrameAncestors = registration.Sites();
-                return new RazorComponentResult<NewWindowPage>(new { Address = again });
+                return NewWindowPage.Render(new() { Address = again });
             }
         }
 

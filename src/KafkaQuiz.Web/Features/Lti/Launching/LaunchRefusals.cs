@@ -2,7 +2,6 @@ using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
@@ -47,8 +46,6 @@ internal sealed class LaunchRefusals(KafkaQuizDbContext database, LtiLog log)
 
         // Other details are for the administrator: they may be a stranger's words or name hosts of the network.
         string[] roles = problem.Code == "role" ? problem.Detail.Split(' ', StringSplitOptions.RemoveEmptyEntries) : [];
-        return new RazorComponentResult<LaunchRefusedPage>(
-            new { problem.Message, problem.Code, Roles = roles, Next = next })
-        { StatusCode = status };
+        return LaunchRefusedPage.Render(new() { Message = problem.Message, Code = problem.Code, Roles = roles, Next = next }, status);
     }
 }

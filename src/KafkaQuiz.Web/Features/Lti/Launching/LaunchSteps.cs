@@ -14,7 +14,6 @@ using KafkaQuiz.Web.Features.Lti.DeepLinking;
 using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 
@@ -133,9 +132,9 @@ internal sealed class LaunchSteps(
             return new SeeOther(launch.Address);
         }
 
-        return new RazorComponentResult<FirstLaunchPage>(new
+        return FirstLaunchPage.Render(new()
         {
-            launch.Address,
+            Address = launch.Address,
             Lms = launch.Registration.Name,
             Joins = isLearner ? launch.Class : null,
             Name = (string?)form["name"] ?? launch.Message.Name,
@@ -178,17 +177,17 @@ internal sealed class LaunchSteps(
             if (errors.Count == 0) return new SeeOther(launch.Address);
         }
 
-        return new RazorComponentResult<LinkCoursePage>(new
+        return LinkCoursePage.Render(new()
         {
-            launch.Address,
+            Address = launch.Address,
             Classes = await linkCourse.OwnClassesAsync(http.User, http.RequestAborted),
             IsCopiedCourse = launch.Message.ClassId is not null,
-            choice.Choice,
-            choice.ClassId,
-            choice.Name,
-            choice.Term,
-            choice.NewFirstDay,
-            choice.CountsEarlierLabs,
+            Choice = choice.Choice,
+            ClassId = choice.ClassId,
+            Name = choice.Name,
+            Term = choice.Term,
+            NewFirstDay = choice.NewFirstDay,
+            CountsEarlierLabs = choice.CountsEarlierLabs,
             Errors = errors,
         }).WithStatus(errors);
     }
@@ -202,8 +201,7 @@ internal sealed class LaunchSteps(
         if (member is null)
         {
             FormErrors errors = consentError.Length == 0 ? [] : new(Agreement.Field, consentError);
-            return new RazorComponentResult<JoinFromLmsPage>(
-                new { launch.Address, Joins = launch.Class, Errors = errors }).WithStatus(errors);
+            return JoinFromLmsPage.Render(new(launch.Address, launch.Class!, errors)).WithStatus(errors);
         }
 
         bool teaches = launch.Message.Role == ClassRole.Instructor && member.Role == ClassRole.Instructor;

@@ -2,7 +2,6 @@ using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Quizzes.MockExams;
 
@@ -21,7 +20,7 @@ internal static class MockExamPages
     private static async Task<IResult> ShowAsync(HttpContext http, ReadMockExams exams, CancellationToken cancellationToken)
     {
         List<Attempt> attempts = http.User.FindUserId() is { } learner ? await exams.HandleAsync(learner, cancellationToken) : [];
-        return new RazorComponentResult<MockExamStartPage>(new { Attempts = attempts });
+        return MockExamStartPage.Render(new() { Attempts = attempts });
     }
 
     private static async Task<IResult> StartAsync(
@@ -33,6 +32,6 @@ internal static class MockExamPages
         var started = await start.HandleAsync(learner, newId, form["exam"], cancellationToken);
         return started.Id is { } id
             ? new SeeOther(AttemptPages.Address(id, 1))
-            : new RazorComponentResult<NotStarted>(new { Why = started.Refused }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
+            : NotStarted.Render(new() { Why = started.Refused }, StatusCodes.Status422UnprocessableEntity);
     }
 }

@@ -12,7 +12,6 @@ using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Messages;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Pages;
@@ -54,7 +53,7 @@ internal static class AttemptPages
     {
         DateTimeOffset? limit = DateTimeOffset.TryParse(before, CultureInfo.InvariantCulture, out var parsed) ? parsed : null;
         var (attempts, more) = await list.HandleAsync(http.User.UserId(), limit, cancellationToken);
-        return new RazorComponentResult<History>(new
+        return History.Render(new()
         {
             Attempts = attempts,
             Labs = limit is null ? await labs.HandleAsync(http.User.UserId(), cancellationToken) : [],
@@ -68,9 +67,9 @@ internal static class AttemptPages
         ReadGains gains, Scoped<FirstStep> firstSteps, TimeProvider time, CancellationToken cancellationToken)
     {
         if (await submit.ReadAsync(http.User.UserId(), id, cancellationToken) is not { } run) return TypedResults.NotFound();
-        if (run is { IsSubmitted: true, IsHeldBack: true }) return new RazorComponentResult<HeldResult>(new { Run = run });
+        if (run is { IsSubmitted: true, IsHeldBack: true }) return HeldResult.Render(run);
         if (run is { IsSubmitted: true, Level: not ReleaseLevel.Keys })
-            return new RazorComponentResult<ResultWithoutKeys>(new { Run = run });
+            return ResultWithoutKeys.Render(run);
         if (run.IsSubmitted)
         {
             var now = await progress.OfAsync(course.Content, run.Attempt.LearnerId, cancellationToken);
@@ -78,7 +77,7 @@ internal static class AttemptPages
                 ? await steps.FindAsync(http.User, now, run.Attempt.Scope, cancellationToken)
                 : await steps.FindClassWorkAsync(http.User, now, cancellationToken));
 
-            return new RazorComponentResult<AttemptResult>(new
+            return AttemptResult.Render(new()
             {
                 Run = run,
                 Pass = course.Content.Course.Completion.ChapterPass,
@@ -95,7 +94,7 @@ internal static class AttemptPages
         int? one = q is { } asked && asked >= 1 && asked <= run.Items.Count ? asked : null;
         if (one is null && run.Attempt.Feedback == FeedbackTiming.Each)
             one = run.Items.FirstOrDefault(item => item.Grade is null)?.Position ?? run.Items.Count;
-        return new RazorComponentResult<RunningAttempt>(new
+        return RunningAttempt.Render(new()
         {
             Run = run,
             One = one,
@@ -116,7 +115,7 @@ internal static class AttemptPages
     private static async Task<IResult> ReviewAsync(HttpContext http, Guid id, SubmitAttempt submit, CancellationToken cancellationToken)
     {
         if (await submit.ReadAsync(http.User.UserId(), id, cancellationToken) is not { } run) return TypedResults.NotFound();
-        return run.IsSubmitted ? TypedResults.LocalRedirect(Address(id)) : new RazorComponentResult<ReviewAttempt>(new { Run = run });
+        return run.IsSubmitted ? TypedResults.LocalRedirect(Address(id)) : ReviewAttempt.Render(run);
     }
 
     private static async Task<IResult> StartAsync(
@@ -140,7 +139,7 @@ internal static class AttemptPages
 
     private static IResult Begun(HttpContext http, StartAttempt.Result started) => started.Id is { } id
         ? See(Beginning(http, id))
-        : new RazorComponentResult<NotStarted>(new { Why = started.Refused }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
+        : NotStarted.Render(new() { Why = started.Refused }, StatusCodes.Status422UnprocessableEntity);
 
     /// <summary>The one form of a running attempt: saves what the page holds, then does what the pressed button says.</summary>
     private static async Task<IResult> AnswerAsync(
@@ -152,7 +151,7 @@ internal static class AttemptPages
         // The button beside a message of the class's staff.
         if (noted is { } message) await messages.NoteReadAsync(learner, message, cancellationToken);
         if (QuestionForm.Foreign(form, run) is { } foreign && !run.IsSubmitted)
-            return new RazorComponentResult<RunningAttempt>(new { Run = run, Refused = foreign.Shown() }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
+            return RunningAttempt.Render(new() { Run = run, Refused = foreign.Shown() }, StatusCodes.Status422UnprocessableEntity);
         if (!run.IsSubmitted && QuestionForm.Changes(form, run) is { Count: > 0 } given)
         {
             // One that is too long keeps none of the others from being saved.
@@ -163,12 +162,11 @@ internal static class AttemptPages
             if (again.Count > 0) await save.HandleAsync(learner, id, again, cancellationToken);
             if (given.Select(AnswerLength.Fault).FirstOrDefault(fault => fault is not null) is { } tooLong)
             {
-                return new RazorComponentResult<RunningAttempt>(new
+                return RunningAttempt.Render(new()
                 {
                     Run = (await reader.FindAsync(learner, id, cancellationToken))!,
                     Refused = tooLong.Shown() + StillThere,
-                })
-                { StatusCode = StatusCodes.Status422UnprocessableEntity };
+                }, StatusCodes.Status422UnprocessableEntity);
             }
         }
 
@@ -184,7 +182,8 @@ internal static class AttemptPages
             case "again" or "tell" when position is { } at:
                 var tried = await next.HandleAsync(learner, id, at, action == "tell" ? null : QuestionForm.Given(form, run, at), cancellationToken);
                 return tried.Why is { } why
-                    ? new RazorComponentResult<RunningAttempt>(new { Run = run, One = (int?)at, Refused = why.Shown() + StillThere }) { StatusCode = StatusCodes.Status422UnprocessableEntity }
+                    ? RunningAttempt.Render(
+                        new() { Run = run, One = (int?)at, Refused = why.Shown() + StillThere }, StatusCodes.Status422UnprocessableEntity)
                     : See(Checked(id, at, tried.Outcome == TryAgain.Outcome.Done || (tried.Outcome == TryAgain.Outcome.Same && !QuestionForm.ShowsNewest(form, run.Items[at - 1]))));
             case "flag" or "unflag" when position is { } at:
                 await flag.HandleAsync(learner, id, at, action == "flag", cancellationToken);

@@ -6,7 +6,6 @@ using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Web.Features.Course;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Preview;
 
@@ -38,18 +37,17 @@ internal static class PreviewEndpoints
         var number = ulong.TryParse(seed, NumberStyles.None, CultureInfo.InvariantCulture, out var given) ? given : 0;
         var question = loaded.Content?.Question($"{section}/{id}");
         var (variant, problem) = Draw(question, number);
-        return new RazorComponentResult<PreviewPage>(new
+        return PreviewPage.Render(new()
         {
             Id = $"{section}/{id}",
             Seed = number,
             Version = version,
-            loaded.Faults,
+            Faults = loaded.Faults,
             Question = question,
             Variant = variant,
             Problem = problem,
             Sides = variant is null ? [] : new[] { await SideAsync(renderer, variant, Platform.Languages.Language.Korean), await SideAsync(renderer, variant, Platform.Languages.Language.English) },
-        })
-        { StatusCode = question is null && !loaded.HasErrors ? StatusCodes.Status404NotFound : StatusCodes.Status200OK };
+        }, question is null && !loaded.HasErrors ? StatusCodes.Status404NotFound : StatusCodes.Status200OK);
     }
 
     private static (QuestionVariant? Variant, LocalizedText? Problem) Draw(Question? question, ulong seed)

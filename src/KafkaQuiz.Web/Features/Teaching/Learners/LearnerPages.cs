@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.Learners;
 
@@ -40,7 +39,7 @@ internal sealed class LearnerPages(
         var (assignments, rows) = isLearner ? await gradebook.OfAsync(classroom, [found], cancellationToken) : ([], []);
         var own = isLearner ? await gradebook.ReadSomeAsync(classroom, [found], cancellationToken) : null;
         FormErrors errors = refused?.Errors ?? [];
-        return new RazorComponentResult<LearnerPage>(new
+        return LearnerPage.Render(new()
         {
             List = list,
             Entry = found,
@@ -50,7 +49,7 @@ internal sealed class LearnerPages(
             DeadlineMovedBy = await deadlines.FindMoverAsync(found.Member, cancellationToken),
             FinalGrades = hasFinalGrade ? await finalGrades.HandleAsync(user, classId, cancellationToken) : null,
             RefusedSection = refused?.Section.ToString(),
-            refused?.Typed,
+            Typed = refused?.Typed,
             Errors = errors,
         }).WithStatus(errors);
     }
@@ -89,17 +88,17 @@ internal sealed class LearnerPages(
         }
 
         bool showsPace = filter.ShowsPace && completion is { Pace: not null } and not { HasNone: true, Completed: 0 };
-        return new RazorComponentResult<GradebookPage>(new
+        return GradebookPage.Render(new()
         {
             Table = grades,
             Completion = completion,
             Gaps = showsPace ? null : await gaps.HandleAsync(completion, cancellationToken),
             People = people,
-            confirmation.Imported,
-            confirmation.Invited,
-            confirmation.Later,
-            confirmation.Roster,
-            confirmation.Saved,
+            Imported = confirmation.Imported,
+            Invited = confirmation.Invited,
+            Later = confirmation.Later,
+            Roster = confirmation.Roster,
+            Saved = confirmation.Saved,
             Errors = errors,
         }).WithStatus(errors);
     }

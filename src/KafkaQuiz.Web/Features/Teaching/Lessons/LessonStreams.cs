@@ -28,7 +28,7 @@ internal sealed class LessonStreams(
             var next = watch.ReadNextAsync(classId);
             if (await lessons.HandleAsync(http.User.UserId(), classId, cancellationToken) is not { } own) yield break;
 
-            string html = await Fragment.RenderAsync<LessonPanel>(http.RequestServices, (nameof(LessonPanel.Own), own));
+            string html = await Fragment.RenderAsync(http.RequestServices, LessonPanel.Of(own));
             if (html != sent) yield return new(html, "lesson");
             sent = html;
             if (own is { Lesson: not null, Poll: null }) await warmUp.RunOnceAsync(http.RequestServices);

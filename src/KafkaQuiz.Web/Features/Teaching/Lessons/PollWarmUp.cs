@@ -27,10 +27,10 @@ internal sealed class PollWarmUp(CurrentCourse course)
             var variant = ShownVariants.Read(ShownVariants.Write(question.Vary(0)));
             var item = new RunItem(OwnPoll.Position, variant, Response.Empty, 0, null, []);
             var own = new OwnLesson(Guid.Empty, 0, new Lesson(), new OwnPoll(Guid.Empty, PollPhase.Open, IsRepeat: false, item));
-            await Fragment.RenderAsync<LessonPanel>(services, (nameof(LessonPanel.Own), own));
+            await Fragment.RenderAsync(services, LessonPanel.Of(own));
 
             var projected = new ProjectedPoll(new LessonPoll(), variant, new PollTally(variant).Count([], []), 0, null, null);
-            await Fragment.RenderAsync<PollStage>(services, (nameof(PollStage.Poll), projected));
+            await Fragment.RenderAsync(services, PollStage.Of(projected));
         }
     }
 }

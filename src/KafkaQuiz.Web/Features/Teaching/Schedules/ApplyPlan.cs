@@ -79,7 +79,7 @@ internal sealed class ApplyPlan(
                 work = work with { ClosesAt = ClassTime.Write(lateUntil, calendar.Zone) };
             var answer = await assignments.HandleAsync(user, classId, null, work, cancellationToken);
             if (answer.Errors?.Of("category") is not null) return AskForCategory(planned.Item.Category.Title.Shown());
-            if (answer is FormErrors errors) return Explain(planned.Title, errors);
+            if (answer is FormErrors problems) return Explain(planned.Title, problems);
             if (answer is not Assignment assignment) return new Missing();
             created.Add((planned.Item, assignment));
         }
@@ -87,7 +87,7 @@ internal sealed class ApplyPlan(
         if (!keeps)
         {
             var answer = await rules.HandleAsync(user, classId, ToRule(preview.Plan, created, calendar.Zone), cancellationToken);
-            if (answer is FormErrors errors) return Explain(preview.Plan.Title.Shown(), errors);
+            if (answer is FormErrors problems) return Explain(preview.Plan.Title.Shown(), problems);
 
             // A plan knows nothing of the class's own notes, and learners can read only those that are on the list.
             var ownNotes = schedule.Items.Where(item => item.Part is { IsOwnNote: true }).Select(item => item.Key);
@@ -120,7 +120,7 @@ internal sealed class ApplyPlan(
         foreach (var assignment in schedule.Assignments)
         {
             var answer = await assignments.DeleteAsync(user, classId, assignment.Id, cancellationToken);
-            if (answer is FormErrors errors) return Explain(AssignmentTexts.Title(assignment, course.Content), errors);
+            if (answer is FormErrors refusal) return Explain(AssignmentTexts.Title(assignment, course.Content), refusal);
         }
 
         var inputs = plan.Categories.Select(category =>

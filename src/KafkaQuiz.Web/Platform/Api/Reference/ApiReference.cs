@@ -60,7 +60,7 @@ public sealed class ApiReference
         var reference = new ApiReference(JsonNode.Parse(document.Json)!);
         if (tag is not null && !reference.OperationsByTag.Contains(tag))
             return TypedResults.NotFound();
-        RazorComponentResult page = new RazorComponentResult<ApiReferencePage>(new { Reference = reference, Tag = tag });
+        RazorComponentResult page = ApiReferencePage.Render(new(reference, tag));
         return page;
     }
 

@@ -105,11 +105,8 @@ public sealed class DiagramTests(TestSite site) : IClassFixture<TestSite>
 
     private async Task<IDocument> RenderAsync(ClusterSnapshot cluster)
     {
-        string html = await Fragment.RenderAsync<PicturePanel>(
-            site.Services,
-            (nameof(PicturePanel.Picture), new PracticePicture(cluster, null, [], null)),
-            (nameof(PicturePanel.Path), "/lab"),
-            (nameof(PicturePanel.Live), true));
+        string html = await Fragment.RenderAsync(
+            site.Services, PicturePanel.Of(new PracticePicture(cluster, null, [], null), "/lab", live: true));
         return await new HtmlParser().ParseDocumentAsync(html, TestContext.Current.CancellationToken);
     }
 }

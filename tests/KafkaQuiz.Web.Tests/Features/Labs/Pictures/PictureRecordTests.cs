@@ -188,11 +188,7 @@ public sealed class PictureRecordTests(TestSite site) : IClassFixture<TestSite>
         await work.RunAsync($"kafka-consumer-groups.sh {Tool} --group billing --topic orders --reset-offsets --to-latest --execute");
 
         var picture = await site.Services.GetRequiredService<PracticeBenches>().FindAwake(work.Session)!.LookAsync();
-        string forStaff = await Fragment.RenderAsync<PicturePanel>(
-            site.Services,
-            (nameof(PicturePanel.Picture), picture),
-            (nameof(PicturePanel.Path), ""),
-            (nameof(PicturePanel.IsOnlySeen), true));
+        string forStaff = await Fragment.RenderAsync(site.Services, PicturePanel.Of(picture, "", isOnlySeen: true));
         Assert.Contains("picture-record", forStaff, StringComparison.Ordinal);
         Assert.DoesNotContain("private", forStaff, StringComparison.Ordinal);
 

@@ -232,7 +232,6 @@ public sealed class PictureVeilTests(TestSite site) : IClassFixture<TestSite>
         {
             Drawing = new(Veil(asked).Apply(cluster)),
         };
-        return Fragment.RenderAsync<PicturePanel>(
-            site.Services, (nameof(PicturePanel.Picture), picture), (nameof(PicturePanel.Path), "/lab"), (nameof(PicturePanel.Live), true));
+        return Fragment.RenderAsync(site.Services, PicturePanel.Of(picture, "/lab", live: true));
     }
 }

@@ -7,7 +7,6 @@ using KafkaQuiz.Exchange.Importing.Kinds;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Editing;
@@ -46,7 +45,7 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
         var opened = access.Opened(bank);
         bool needsCheck = form["retired"] == "1" && form["confirmed"] != "1";
         if (needsCheck && await impact.DescribeAsync(opened, name, cancellationToken) is { Count: > 0 } shortages)
-            return new RazorComponentResult<ConfirmRetirementPage>(new { Bank = opened, Name = name, Shortages = shortages });
+            return ConfirmRetirementPage.Render(new() { Bank = opened, Name = name, Shortages = shortages });
 
         await save.RetireAsync(opened, name, form["retired"] == "1", cancellationToken);
         return new SeeOther(opened.Address);
@@ -57,7 +56,7 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
         var opened = access.Opened(bank);
         if (await read.FindAsync(opened, name, cancellationToken) is not { } question) return TypedResults.NotFound();
         var versions = await read.ListVersionsAsync(opened, name, cancellationToken);
-        return new RazorComponentResult<VersionsPage>(new { Bank = opened, Question = question, Versions = versions });
+        return VersionsPage.Render(new() { Bank = opened, Question = question, Versions = versions });
     }
 
     private static async Task<IResult> ImageAsync(string bank, string hash, BankAccess access, ReadBank read, CancellationToken cancellationToken) =>
@@ -78,7 +77,7 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
 
         if (!bank.CanEdit || !QuestionKinds.TryParse(kindName ?? "", out var kind)) return TypedResults.NotFound();
         string starter = EditorFields.Starter(name, kind);
-        return new RazorComponentResult<EditorPage>(new { State = new EditorState(bank, name, starter, "", 0) { Form = EditorForm.Parse(starter) } });
+        return EditorPage.Render(new EditorState(bank, name, starter, "", 0) { Form = EditorForm.Parse(starter) });
     }
 
     private async Task<IResult> EditAsync(string key, string name, IFormCollection form, CancellationToken cancellationToken)
@@ -167,7 +166,7 @@ internal sealed class EditorPages(BankAccess access, ReadBank read, SaveQuestion
             state = state with { Preview = new RunItem(1, variant, state.IsTried ? Response.Of([.. fields]) : Response.Empty, 0, null, []) };
         }
 
-        var page = new RazorComponentResult<EditorPage>(new { State = state }).WithStatus(state.Errors);
+        var page = EditorPage.Render(state).WithStatus(state.Errors);
         if (state.HasConflict) page.StatusCode = StatusCodes.Status409Conflict;
         return page;
     }

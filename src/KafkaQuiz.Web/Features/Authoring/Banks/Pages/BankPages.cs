@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Authoring.Notes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Pages;
@@ -30,7 +29,7 @@ internal sealed class BankPages(
         "코스에 없는 문제입니다. 4.3/idle-consumer처럼 id를 입력해 주세요.", "The course has no such question. Enter an id such as 4.3/idle-consumer."));
 
     private static async Task<IResult> ListAsync(HttpContext http, BankAccess access, CancellationToken cancellationToken) =>
-        new RazorComponentResult<BankListPage>(new { Banks = await access.ListAsync(http.User, cancellationToken) });
+        BankListPage.Render(new() { Banks = await access.ListAsync(http.User, cancellationToken) });
 
     private static async Task<IResult> CreateAsync(
         HttpContext http, IFormCollection form, BankAccess access, ManageBank manage, CancellationToken cancellationToken)
@@ -38,7 +37,7 @@ internal sealed class BankPages(
         var (bank, errors) = await manage.CreateAsync(http.User.UserId(), form["name"], cancellationToken);
         if (bank is not null) return new SeeOther("/banks/" + bank.Key);
         var banks = await access.ListAsync(http.User, cancellationToken);
-        return new RazorComponentResult<BankListPage>(new { Banks = banks, Errors = errors, Name = form["name"].ToString() }).WithStatus(errors);
+        return BankListPage.Render(new() { Banks = banks, Errors = errors, Name = form["name"].ToString() }).WithStatus(errors);
     }
 
     private static Task<IResult> ShowAsync(string bank, string? search, int? page, BankPages pages, CancellationToken cancellationToken) =>
@@ -91,8 +90,15 @@ internal sealed class BankPages(
         var listing = await read.SearchAsync(bank, search, page, cancellationToken);
         var open = bank.CanEdit ? await reports.ListOpenAsync(bank, cancellationToken) : [];
         var ofBank = await notes.ListAsync(bank, cancellationToken);
-        var parameters = new { Bank = bank, Listing = listing, Search = search ?? "", Reports = open, Notes = ofBank, Errors = errors };
-        return new RazorComponentResult<BankPage>(parameters).WithStatus(errors);
+        return BankPage.Render(new()
+        {
+            Bank = bank,
+            Listing = listing,
+            Search = search ?? "",
+            Reports = open,
+            Notes = ofBank,
+            Errors = errors,
+        }).WithStatus(errors);
     }
 
     public async Task<IResult> RenderSettingsAsync(string key, FormErrors errors, CancellationToken cancellationToken)
@@ -100,7 +106,7 @@ internal sealed class BankPages(
         var bank = access.Opened(key);
         var colleagues = await manage.ListSharesAsync(bank, cancellationToken);
         var users = await classes.ListAsync(bank, cancellationToken);
-        return new RazorComponentResult<BankSettingsPage>(new { Bank = bank, Colleagues = colleagues, Classes = users, Errors = errors })
+        return BankSettingsPage.Render(new() { Bank = bank, Colleagues = colleagues, Classes = users, Errors = errors })
             .WithStatus(errors);
     }
 }

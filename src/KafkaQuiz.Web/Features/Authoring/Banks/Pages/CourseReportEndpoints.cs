@@ -24,7 +24,7 @@ internal static class CourseReportEndpoints
     }
 
     private static async Task<IResult> ShowAsync(CourseReports reports, CancellationToken cancellationToken) =>
-        new RazorComponentResult<CourseReportsPage>(new { Reports = await reports.ListOpenAsync(cancellationToken) });
+        CourseReportsPage.Render(new(await reports.ListOpenAsync(cancellationToken)));
 
     private static async Task<IResult> ResolveOnPageAsync(Guid report, CourseReports reports, CancellationToken cancellationToken)
     {

@@ -33,16 +33,16 @@ internal static class ExchangePages
     public static string ReviewAddress(OpenBank bank, Guid review) => $"{bank.Address}/import/review?id={review:N}";
 
     private static RazorComponentResult Upload(OpenBank bank, FormErrors errors, string text = "") =>
-        new RazorComponentResult<ImportPage>(new { Bank = bank, Errors = errors, Text = text }).WithStatus(errors);
+        ImportPage.Render(new() { Bank = bank, Errors = errors, Text = text }).WithStatus(errors);
 
     private static RazorComponentResult<ImportPage> Gone(OpenBank bank) =>
-        new(new { Bank = bank, Errors = new FormErrors(), IsReviewGone = true });
+        ImportPage.Render(new() { Bank = bank, Errors = new FormErrors(), IsReviewGone = true });
 
     private static async Task<IResult> OpenAsync(string bank, BankAccess access, KeptReviews kept, HttpContext http)
     {
         var opened = access.Opened(bank);
         var review = await kept.FindAsync(http, opened);
-        return new RazorComponentResult<ImportPage>(new { Bank = opened, Errors = new FormErrors(), KeptReview = review });
+        return ImportPage.Render(new() { Bank = opened, Errors = new FormErrors(), KeptReview = review });
     }
 
     private static async Task<IResult> ImportAsync(
@@ -138,12 +138,12 @@ internal static class ExchangePages
 
     private static RazorComponentResult Review(
         OpenBank bank, ImportReport report, ReviewState state, Guid? review, FormErrors errors, bool isReadAgain = false,
-        int? changedItem = null, int? triedItem = null, Response? triedAnswer = null) => new RazorComponentResult<ImportReviewPage>(new
+        int? changedItem = null, int? triedItem = null, Response? triedAnswer = null) => ImportReviewPage.Render(new()
         {
             Bank = bank,
             Report = report,
             AnswerColumn = state.Options.AnswerColumn == AnswerColumn.Detect ? "" : state.Options.AnswerColumn.ToString(),
-            state.Options,
+            Options = state.Options,
             IsReadAgain = isReadAgain,
             Errors = errors,
             PageNumber = state.Page,
@@ -165,6 +165,6 @@ internal static class ExchangePages
             return TypedResults.NotFound();
         if (download is not null) return TypedResults.File(result.File, result.MediaType, opened.Bank.Name + result.Extension);
         var titles = await exchange.ReadTitlesAsync(opened, cancellationToken);
-        return new RazorComponentResult<ExportPage>(new { Bank = opened, Format = format, Result = result, Titles = titles });
+        return ExportPage.Render(new() { Bank = opened, Format = format, Result = result, Titles = titles });
     }
 }

@@ -18,14 +18,14 @@ internal static class ReportPages
 
     // The route generator cannot see Razor components, so the return type must not name one.
     public static RazorComponentResult Show(Guid id, int position, string? sent) =>
-        new RazorComponentResult<ReportPage>(new { Attempt = id, Position = position, IsSent = sent is not null });
+        ReportPage.Render(new() { Attempt = id, Position = position, IsSent = sent is not null });
 
     private static async Task<IResult> SendAsync(
         HttpContext http, Guid id, int position, IFormCollection form, QuestionReports reports, CancellationToken cancellationToken)
     {
         if (await reports.ReportAsync(http.User.UserId(), id, position, form["text"], cancellationToken) is not { } errors) return TypedResults.NotFound();
         if (errors.Count == 0) return new SeeOther(Address(id, position) + "?sent=1");
-        return new RazorComponentResult<ReportPage>(new { Attempt = id, Position = position, Text = form["text"].ToString(), Errors = errors })
+        return ReportPage.Render(new() { Attempt = id, Position = position, Text = form["text"].ToString(), Errors = errors })
             .WithStatus(errors);
     }
 }

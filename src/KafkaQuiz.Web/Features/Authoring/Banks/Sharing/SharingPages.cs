@@ -2,7 +2,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.Banks.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
 
@@ -38,7 +37,7 @@ internal static class SharingPages
     }
 
     private static async Task<IResult> ListOwnerlessAsync(TransferBank transfer, CancellationToken cancellationToken) =>
-        new RazorComponentResult<OwnerlessBanksPage>(new { Banks = await transfer.ListOwnerlessAsync(cancellationToken) });
+        OwnerlessBanksPage.Render(new() { Banks = await transfer.ListOwnerlessAsync(cancellationToken) });
 
     private static async Task<IResult> AssignOwnerAsync(
         string key, IFormCollection form, TransferBank transfer, CancellationToken cancellationToken)
@@ -46,6 +45,6 @@ internal static class SharingPages
         var errors = await transfer.HandleAsync(key, oldOwner: null, form["owner"], cancellationToken);
         if (errors.Count == 0) return new SeeOther(OwnerlessAddress);
         var banks = await transfer.ListOwnerlessAsync(cancellationToken);
-        return new RazorComponentResult<OwnerlessBanksPage>(new { Banks = banks, Errors = errors, RefusedKey = key }).WithStatus(errors);
+        return OwnerlessBanksPage.Render(new() { Banks = banks, Errors = errors, RefusedKey = key }).WithStatus(errors);
     }
 }

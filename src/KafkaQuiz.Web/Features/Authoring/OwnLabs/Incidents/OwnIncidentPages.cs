@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Incidents;
 
@@ -53,7 +52,7 @@ internal static class OwnIncidentPages
     private static async Task<IResult> ListAsync(HttpContext http, ManageLabs labs, CancellationToken cancellationToken)
     {
         var entries = await labs.ListAsync(http.User.UserId(), cancellationToken);
-        return new RazorComponentResult<OwnIncidentListPage>(new { Entries = entries.FindAll(entry => entry.IsIncident) });
+        return OwnIncidentListPage.Render(new(entries.FindAll(entry => entry.IsIncident)));
     }
 
     private static async Task<IResult> ShowAsync(

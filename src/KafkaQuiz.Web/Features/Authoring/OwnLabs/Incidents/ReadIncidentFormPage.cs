@@ -2,7 +2,6 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Incidents;
 
@@ -12,15 +11,12 @@ internal sealed class ReadIncidentFormPage(KafkaQuizDbContext database, LabVersi
     public async Task<IResult> HandleAsync(Guid user, IncidentFormState state, int status, CancellationToken cancellationToken)
     {
         var definition = OwnLab.Read(state.Draft.ToYaml(), state.Stored.Id, course.Content).Lab;
-        return new RazorComponentResult<IncidentFormPage>(new
+        return IncidentFormPage.Render(new()
         {
             State = state,
             Use = await use.HandleAsync(user, state.Stored, cancellationToken),
             Preview = definition?.For(ReadLabEditorPage.SampleSeed),
             IsSolved = definition is not null && await SolvedOutages.ContainsAsync(database, versions, definition, cancellationToken),
-        })
-        {
-            StatusCode = status,
-        };
+        }, status);
     }
 }

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Labs;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 
@@ -13,7 +12,7 @@ internal sealed class ReadProgramLabPage(EditProgramLab edit, ReadProgramTrials 
     {
         bool needsModel = lab.Program!.Exercise is { IsRecorded: false };
         int refusedStatus = refusal is { IsConflict: true } ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity;
-        return new RazorComponentResult<ProgramLabPage>(new
+        return ProgramLabPage.Render(new()
         {
             Stored = stored,
             Lab = lab,
@@ -24,9 +23,6 @@ internal sealed class ReadProgramLabPage(EditProgramLab edit, ReadProgramTrials 
             Reasons = refusal?.Reasons ?? [],
             Posted = posted,
             Errors = errors ?? [],
-        })
-        {
-            StatusCode = refusal is null ? null : refusedStatus,
-        };
+        }, refusal is null ? null : refusedStatus);
     }
 }

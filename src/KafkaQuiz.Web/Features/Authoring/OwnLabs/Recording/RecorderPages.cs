@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;
 
@@ -100,9 +99,11 @@ internal static class RecorderPages
 
         // The script refreshes only the left column: the picture and the terminals come over the live stream.
         var picture = view.Bench is null || IsQuiet(http) ? null : await view.Bench.LookAsync();
-        return new RazorComponentResult<RecorderPage>(new { View = view, Picture = picture, Problem = problem })
+        return RecorderPage.Render(new()
         {
-            StatusCode = problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity,
-        };
+            View = view,
+            Picture = picture,
+            Problem = problem,
+        }, problem is null ? StatusCodes.Status200OK : StatusCodes.Status422UnprocessableEntity);
     }
 }

@@ -30,7 +30,7 @@ internal static class RulesEndpoints
     }
 
     private static async Task<IResult> ShowNewAsync(HttpContext http, EditRules rules, CancellationToken cancellationToken) =>
-        new RazorComponentResult<RulesPage>(new { Sets = await rules.ListAsync(http.User.UserId(), cancellationToken) });
+        RulesPage.Render(new() { Sets = await rules.ListAsync(http.User.UserId(), cancellationToken) });
 
     private static async Task<IResult> SubmitNewAsync(
         HttpContext http, IFormCollection form, EditRules rules, TestLab tests, CancellationToken cancellationToken)
@@ -38,7 +38,7 @@ internal static class RulesEndpoints
         var fields = RulesForm.Read(form);
         var (id, errors) = await rules.CreateAsync(http.User.UserId(), fields, cancellationToken);
         return id is null
-            ? new RazorComponentResult<RulesPage>(new { Posted = form, Errors = errors }).WithStatus(errors)
+            ? RulesPage.Render(new() { Posted = form, Errors = errors }).WithStatus(errors)
             : await ContinueAsync(http, id, fields, tests, cancellationToken);
     }
 
@@ -47,7 +47,7 @@ internal static class RulesEndpoints
     {
         var user = http.User.UserId();
         if (await labs.FindAsync(user, lab, cancellationToken) is { } stored && rules.Read(stored) is { } set)
-            return new RazorComponentResult<RulesPage>(new { Stored = set, IsSaved = saved is not null });
+            return RulesPage.Render(new() { Stored = set, IsSaved = saved is not null });
 
         // That page shows a reader the lab, and an editor its errors.
         return await labs.FindReadableAsync(user, lab, cancellationToken) is null
@@ -65,7 +65,7 @@ internal static class RulesEndpoints
         var fields = RulesForm.Read(form);
         var (errors, _) = await rules.SaveAsync(set, fields, cancellationToken);
         return errors.Count > 0
-            ? new RazorComponentResult<RulesPage>(new { Stored = set, Posted = form, Errors = errors }).WithStatus(errors)
+            ? RulesPage.Render(new() { Stored = set, Posted = form, Errors = errors }).WithStatus(errors)
             : await ContinueAsync(http, lab, fields, tests, cancellationToken);
     }
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 
@@ -8,7 +7,7 @@ namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 internal sealed class ReadLabTestPage(ReadOwnRun ownRun, ReadLabUse use, TimeProvider time)
 {
     public async Task<IResult> HandleAsync(Guid user, InstructorLab lab, CancellationToken cancellationToken) =>
-        new RazorComponentResult<LabTestPage>(new
+        LabTestPage.Render(new()
         {
             Lab = lab,
             Use = await FindUseAsync(user, lab, cancellationToken),
@@ -23,11 +22,13 @@ internal sealed class ReadLabTestPage(ReadOwnRun ownRun, ReadLabUse use, TimePro
         if (refusal is null) return new SeeOther(LocalUrl.IsLocal(back) ? back : TestLab.Address(lab.Id));
 
         string unsavedHint = $"{form["hint"]}\n{form["hintEn"]}".Trim();
-        return new RazorComponentResult<LabTestPage>(
-            new { Lab = lab, Use = await FindUseAsync(user, lab, cancellationToken), refusal.Reasons, UnsavedHint = unsavedHint })
+        return LabTestPage.Render(new()
         {
-            StatusCode = refusal.IsConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity,
-        };
+            Lab = lab,
+            Use = await FindUseAsync(user, lab, cancellationToken),
+            Reasons = refusal.Reasons,
+            UnsavedHint = unsavedHint,
+        }, refusal.IsConflict ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity);
     }
 
     /// <summary>Not while a test runs: the page then reloads every second.</summary>

@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements.Pages;
 
@@ -35,7 +34,7 @@ internal static class AnnouncementPages
         if (await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken) is not { } seat) return TypedResults.NotFound();
         var (reached, joined) = await mail.MembersAsync(id, cancellationToken);
         var user = http.User.UserId();
-        return new RazorComponentResult<NewAnnouncementPage>(new
+        return NewAnnouncementPage.Render(new()
         {
             Seat = seat,
             Form = form,
@@ -64,7 +63,7 @@ internal static class AnnouncementPages
     private static async Task<IResult> EditAsync(
         HttpContext http, Guid id, Guid announcement, WriteAnnouncement write, AnnouncementForm? typed, FormErrors errors, CancellationToken cancellationToken) =>
         await write.FindAsync(http.User, id, announcement, cancellationToken) is (var seat, var found)
-            ? new RazorComponentResult<EditAnnouncementPage>(new { Seat = seat, Announcement = found, Form = typed ?? new(found.Title, found.Text, null), Errors = errors }).WithStatus(errors)
+            ? EditAnnouncementPage.Render(new(seat, found, typed ?? new(found.Title, found.Text, null), errors)).WithStatus(errors)
             : TypedResults.NotFound();
 
     private static async Task<IResult> ChangeAsync(

@@ -36,7 +36,7 @@ internal static class InvitationPages
         var chosen = form["to"] == Chosen ? LivePages.Members(form) : null;
         return await codes.IssueAsync(http.User, id, chosen, cancellationToken) switch
         {
-            IssuedCodes issued => new RazorComponentResult<PersonalCodesPage>(new { ClassId = id, Issued = issued }),
+            IssuedCodes issued => PersonalCodesPage.Render(new(id, issued)),
             FormErrors errors => await learners.ListAsync(http, id, errors),
             Missing => TypedResults.NotFound(),
         };
@@ -81,20 +81,19 @@ internal static class InvitationPages
     }
 
     private static RazorComponentResult Page(KeptPlace place, string code, FormErrors errors, SignUpForm? typed = null) =>
-        new RazorComponentResult<InvitationPage>(new
+        InvitationPage.Render(new()
         {
             Account = typed ?? new SignUpForm(place.Member.Email, place.Member.Name, Password: null, ReturnUrl: null),
-            place.Invitation,
+            Invitation = place.Invitation,
             Errors = errors,
             KeptFor = new[] { place.Member.Name, place.Member.StudentNumber, place.Member.Email }.FirstOrDefault(said => said.Length > 0) ?? "",
             Address = InviteMembers.Path + code,
         }).WithStatus(errors);
 
-    private static RazorComponentResult<JoinPage> NoLongerGood() => new RazorComponentResult<JoinPage>(new
+    private static RazorComponentResult<JoinPage> NoLongerGood() => JoinPage.Render(new()
     {
         Problem = T(
             "잘못 입력했거나 이미 사용했거나 만료된 초대입니다. 강사에게 새 초대를 요청하거나, 참여 코드를 받았다면 여기에 입력하세요.",
             "This invitation is mistyped, used or expired. Ask the instructor for a new one, or enter the class code if you have it."),
-    })
-    { StatusCode = StatusCodes.Status404NotFound };
+    }, StatusCodes.Status404NotFound);
 }

@@ -25,7 +25,7 @@ internal static class JoinPages
 
     private static async Task<IResult> ShowJoinAsync(string? code, HttpContext http, JoinClass join, CancellationToken cancellationToken)
     {
-        if (code is null) return new RazorComponentResult<JoinPage>(new { });
+        if (code is null) return JoinPage.Render(new());
         if (PersonalCodes.Parse(code) is { } personal) return TypedResults.LocalRedirect(InviteMembers.Path + personal);
         return await join.FindAsync(http.User, code, cancellationToken) is { } found
             ? TypedResults.LocalRedirect(JoinCodes.Address(found.Class.JoinCode!))
@@ -38,7 +38,7 @@ internal static class JoinPages
         {
             null => NoSuchCode(code),
             { IsMember: true } invitation => TypedResults.LocalRedirect(await landing.HandleAsync(invitation.Class.Id, cancellationToken)),
-            var invitation => new RazorComponentResult<InvitationPage>(new { Invitation = invitation, Errors = new FormErrors() }),
+            var invitation => InvitationPage.Render(new() { Invitation = invitation, Errors = new FormErrors() }),
         };
 
     private static async Task<IResult> JoinAsync(
@@ -63,7 +63,7 @@ internal static class JoinPages
     }
 
     private static RazorComponentResult ShowErrors(Invitation invitation, IFormCollection form, FormErrors errors) =>
-        new RazorComponentResult<InvitationPage>(new
+        InvitationPage.Render(new()
         {
             Invitation = invitation,
             Errors = errors,
@@ -72,12 +72,11 @@ internal static class JoinPages
             Account = JoinWithNewAccount.Read(form),
         }).WithStatus(errors);
 
-    private static RazorComponentResult<JoinPage> NoSuchCode(string code) => new RazorComponentResult<JoinPage>(new
+    private static RazorComponentResult<JoinPage> NoSuchCode(string code) => JoinPage.Render(new()
     {
         Code = code,
         Problem = string.IsNullOrWhiteSpace(code) ? T("참여 코드를 입력해 주세요.", "Enter the class code.") : T(
             "이 코드로 참여할 수 있는 수업이 없습니다. 코드를 다시 확인하고, 문제가 계속되면 강사에게 새 코드를 요청하세요.",
             "No open class has this code. Check the code, or ask the instructor for a new one."),
-    })
-    { StatusCode = StatusCodes.Status404NotFound };
+    }, StatusCodes.Status404NotFound);
 }

@@ -25,5 +25,5 @@ internal static class LeavePages
         return answer is FormErrors errors && seat is not null ? Page(seat, errors) : TypedResults.NotFound();
     }
 
-    private static RazorComponentResult Page(ClassSeat seat, FormErrors errors) => new RazorComponentResult<LeavePage>(new { Seat = seat, Errors = errors }).WithStatus(errors);
+    private static RazorComponentResult Page(ClassSeat seat, FormErrors errors) => LeavePage.Render(new(seat, errors)).WithStatus(errors);
 }

@@ -45,7 +45,8 @@ internal static class RosterPages
         {
             null => TypedResults.NotFound(),
             { Refusal: { } refusal } refused => Page(refused.Seat, new FormErrors("file", MemberTexts.Describe(refused.Seat.Class, refusal))),
-            var preview => new RazorComponentResult<RosterPreviewPage>(new { Preview = preview, File = new ReadOnlyMemory<byte>(file), Errors = new FormErrors() }),
+            var preview => RosterPreviewPage.Render(
+                new() { Preview = preview, File = new ReadOnlyMemory<byte>(file), Errors = new FormErrors() }),
         };
     }
 
@@ -72,7 +73,7 @@ internal static class RosterPages
     }
 
     private static RazorComponentResult Page(ClassSeat seat, FormErrors errors, string? sheet = null) =>
-        new RazorComponentResult<RosterPage>(new { Seat = seat, Errors = errors, Sheet = sheet }).WithStatus(errors);
+        RosterPage.Render(new() { Seat = seat, Errors = errors, Sheet = sheet }).WithStatus(errors);
 
     private static List<Confirmed>? Read(string? json)
     {

@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
@@ -23,7 +22,7 @@ internal static class RosterReviewPages
 
     private static async Task<IResult> ShowAsync(HttpContext http, Guid id, int? approved, ReviewRoster roster, CancellationToken cancellationToken) =>
         await roster.ReadAsync(http.User, id, cancellationToken) is { } view
-            ? new RazorComponentResult<RosterReviewPage>(new { View = view, Errors = new FormErrors(), Approved = approved })
+            ? RosterReviewPage.Render(new() { View = view, Errors = new FormErrors(), Approved = approved })
             : TypedResults.NotFound();
 
     private static async Task<IResult> ApproveAsync(HttpContext http, Guid id, IFormCollection form, ReviewRoster roster, CancellationToken cancellationToken)
@@ -69,7 +68,7 @@ internal static class RosterReviewPages
         var problem = new FormErrors("", errors?.Values.First() ?? T(
             "그사이 명단이 바뀌었거나 사람을 고르지 않았습니다. 다시 확인하세요.", "The roster has changed in the meantime, or nobody was selected. Check it again."));
         bool asksWhoseGrades = errors?.ContainsKey(RosterChanges.KeepField) == true;
-        return new RazorComponentResult<RosterReviewPage>(new
+        return RosterReviewPage.Render(new()
         {
             View = view,
             Errors = problem,

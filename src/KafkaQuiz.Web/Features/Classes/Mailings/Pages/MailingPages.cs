@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Mailings.Pages;
 
@@ -31,7 +30,7 @@ internal static class MailingPages
     private static async Task<IResult> ShowSentAsync(
         HttpContext http, Guid id, int? page, Guid? sent, ReadMailings read, CancellationToken cancellationToken) =>
         await read.HandleAsync(http.User, id, page, cancellationToken) is (var seat, var mailings)
-            ? new RazorComponentResult<SentMailPage>(new { Seat = seat, Sent = mailings, JustSent = sent })
+            ? SentMailPage.Render(new() { Seat = seat, Sent = mailings, JustSent = sent })
             : TypedResults.NotFound();
 
     private static async Task<IResult> PreviewAsync(
@@ -49,7 +48,7 @@ internal static class MailingPages
             errors.Remove("text");
         }
 
-        var page = new RazorComponentResult<WriteMailPage>(new
+        var page = WriteMailPage.Render(new()
         {
             Seat = seat,
             Form = typed,

@@ -2,7 +2,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines.Pages;
 
@@ -39,7 +38,13 @@ internal static class MemberDeadlinePages
             return TypedResults.LocalRedirect($"{LearnersLink.OfMember(id, member)}{http.Request.QueryString}#completion");
 
         string? movedBy = await move.FindMoverAsync(entry.Member, cancellationToken);
-        var parameters = new { Seat = seat, Entry = entry, MovedBy = movedBy, Typed = typed, Errors = errors };
-        return new RazorComponentResult<MemberDeadlinePage>(parameters).WithStatus(errors);
+        return MemberDeadlinePage.Render(new()
+        {
+            Seat = seat,
+            Entry = entry,
+            MovedBy = movedBy,
+            Typed = typed,
+            Errors = errors,
+        }).WithStatus(errors);
     }
 }

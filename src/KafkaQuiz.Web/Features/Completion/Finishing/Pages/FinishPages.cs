@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Completion.Finishing.Package;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing.Pages;
 
@@ -102,6 +101,6 @@ internal static class FinishPages
     private static async Task<IResult> RenderAsync(
         HttpContext http, Guid id, ReadFinishState reader, FinishForm typed, FormErrors errors) =>
         await reader.ReadWithStepsAsync(http.User, id, http.RequestAborted) is { } state
-            ? new RazorComponentResult<FinishPage>(new { State = state, Typed = typed, Errors = errors }).WithStatus(errors)
+            ? FinishPage.Render(new() { State = state, Typed = typed, Errors = errors }).WithStatus(errors)
             : TypedResults.NotFound();
 }

@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Completion.Deadlines.Pages;
 using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Features.Teaching.Learners;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
 
@@ -63,7 +62,7 @@ internal static class ClassCompletionPages
 
         if (errors.Count == 0) return new SeeOther(ClassPages.Address(id) + "#certificate");
         var found = (await own.HandleAsync(http.User, id, cancellationToken))!;
-        return new RazorComponentResult<NamePage>(new
+        return NamePage.Render(new()
         {
             Own = found.Certificate,
             RosterName = await names.SuggestForFormAsync(http.User, id, found.Certificate, cancellationToken),
@@ -77,7 +76,7 @@ internal static class ClassCompletionPages
     private static async Task<IResult> ShowKeptAsync(
         HttpContext http, CertificateNames names, CompletedCourse completion, IssuedCertificate? certificate, string? typed,
         FormErrors errors) =>
-        new RazorComponentResult<NamePage>(new
+        NamePage.Render(new()
         {
             Own = certificate,
             RosterName = await names.SuggestForFormAsync(http.User, completion.ClassId, certificate, http.RequestAborted),

@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Teaching.Schedules.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
 
@@ -19,7 +18,7 @@ internal static class CompletionSettingPages
     private static async Task<IResult> PreviewAsync(HttpContext http, Guid id, ApplyClassRule apply, CancellationToken cancellationToken)
     {
         if (await apply.PreviewAsync(http.User, id, cancellationToken) is not { } preview) return TypedResults.NotFound();
-        return new RazorComponentResult<ApplyRulePage>(new { Preview = preview });
+        return ApplyRulePage.Render(new() { Preview = preview });
     }
 
     private static async Task<IResult> ApplyAsync(
@@ -28,8 +27,8 @@ internal static class CompletionSettingPages
         var answer = await apply.HandleAsync(http.User, id, form["version"], cancellationToken);
         if (answer.IsDone) return new SeeOther(LearnersLink.Details(id));
         if (answer is not FormErrors errors) return TypedResults.NotFound();
-        var preview = await apply.PreviewAsync(http.User, id, cancellationToken);
-        return new RazorComponentResult<ApplyRulePage>(new { Preview = preview, Errors = errors }).WithStatus(errors);
+        if (await apply.PreviewAsync(http.User, id, cancellationToken) is not { } preview) return TypedResults.NotFound();
+        return ApplyRulePage.Render(new() { Preview = preview, Errors = errors }).WithStatus(errors);
     }
 
     private static Task<IResult> ShowTrainingAsync(HttpContext http, Guid id, ShowPlan plan) =>

@@ -57,17 +57,17 @@ internal static class SkillPages
         var others = (await access.CompletableClassesAsync(http.User, cancellationToken))
             .Select(found => found.Class)
             .Where(other => other.Id != id && other.ArchivedAt is null);
-        return new RazorComponentResult<SkillGridPage>(new { Grid = grid, OtherClasses = others.ToList() });
+        return SkillGridPage.Render(new() { Grid = grid, OtherClasses = others.ToList() });
     }
 
     private static async Task<IResult> ShowMemberAsync(
         HttpContext http, Guid id, Guid member, ReadSkillGrid read, CancellationToken cancellationToken) =>
         await read.ReadMemberAsync(http.User, id, member, cancellationToken) is var (seat, row)
-            ? new RazorComponentResult<MemberSkillsPage>(new { Seat = seat, Row = row })
+            ? MemberSkillsPage.Render(new(seat, row))
             : TypedResults.NotFound();
 
     private static async Task<RazorComponentResult> ShowOwnAsync(HttpContext http, ReadOwnSkills read, CancellationToken cancellationToken) =>
-        new RazorComponentResult<OwnSkillsPage>(new { Own = await read.HandleAsync(http.User, cancellationToken) });
+        OwnSkillsPage.Render(await read.HandleAsync(http.User, cancellationToken));
 
     private static Task<IResult> ShowDeadlineAsync(
         HttpContext http, Guid id, string? department, ReadSkillGrid read, CancellationToken cancellationToken) =>
@@ -89,7 +89,7 @@ internal static class SkillPages
     {
         if (await read.FindSeatAsync(http.User, id, cancellationToken) is not { } seat) return TypedResults.NotFound();
         if (string.IsNullOrEmpty(department)) return new SeeOther(Address(id));
-        var parameters = new { seat.Class, Department = department, Typed = typed, Errors = errors };
-        return new RazorComponentResult<DepartmentDeadlinePage>(parameters).WithStatus(errors);
+        return DepartmentDeadlinePage.Render(
+            new() { Class = seat.Class, Department = department, Typed = typed, Errors = errors }).WithStatus(errors);
     }
 }

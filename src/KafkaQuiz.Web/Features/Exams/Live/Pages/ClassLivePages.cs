@@ -29,11 +29,9 @@ internal static class ClassLivePages
         {
             // A database context that lived as long as the page would keep what it read.
             var now = await reader.RunAsync(read => read.HandleAsync(seat.Class, CancellationToken.None));
-            string queue = await Fragment.RenderAsync<HelpQueueList>(
-                http.RequestServices, (nameof(HelpQueueList.ClassId), id), (nameof(HelpQueueList.Waiting), now.Waiting));
-            string grid = await Fragment.RenderAsync<CurrentLabGrid>(http.RequestServices, (nameof(CurrentLabGrid.Board), now.CurrentLab));
-            string labs = await Fragment.RenderAsync<LabsNowList>(
-                http.RequestServices, (nameof(LabsNowList.ClassId), id), (nameof(LabsNowList.Labs), now.OtherLabs));
+            string queue = await Fragment.RenderAsync(http.RequestServices, HelpQueueList.Of(id, now.Waiting));
+            string grid = await Fragment.RenderAsync(http.RequestServices, CurrentLabGrid.Of(now.CurrentLab));
+            string labs = await Fragment.RenderAsync(http.RequestServices, LabsNowList.Of(id, now.OtherLabs));
             string html = queue + grid + labs;
             if (html == sent) return [];
 

@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Teaching.HelpRequests;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Messages;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
@@ -131,13 +130,8 @@ internal static class LivePages
             var board = whole.GetSitting(sitting);
             var slice = LiveSlice.Of(board, query);
             var page = board with { Rows = slice.Rows };
-            var html = await Fragment.RenderAsync<LiveChanges>(
-                http.RequestServices,
-                (nameof(LiveChanges.Board), board),
-                (nameof(LiveChanges.Seat), seat),
-                (nameof(LiveChanges.Slice), slice),
-                (nameof(LiveChanges.HasOtherPages), slice.Pages != pages),
-                (nameof(LiveChanges.Changed), page.NewTo(shown)));
+            var html = await Fragment.RenderAsync(
+                http.RequestServices, LiveChanges.Of(board, seat, slice, slice.Pages != pages, page.NewTo(shown)));
             (shown, pages) = (page, slice.Pages);
             return html == last ? [] : [new SseItem<string>(last = html, Parts)];
         });
@@ -150,7 +144,7 @@ internal static class LivePages
         if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is not { } seen) return TypedResults.NotFound();
         var workspace = await workspaces.HandleAsync(http.User, id, member, session, cancellationToken);
         string? log = await logs.HandleAsync(seen.Entry.Member, seen.Run, cancellationToken);
-        return new RazorComponentResult<SeenLabPage>(new { Seen = seen, HasWorkspace = workspace is not null, LogAddress = log });
+        return SeenLabPage.Render(new() { Seen = seen, HasWorkspace = workspace is not null, LogAddress = log });
     }
 
     private static async Task<IResult> FollowLabAsync(
@@ -166,9 +160,9 @@ internal static class LivePages
             var now = await seeAgain.RunAsync(again => again.HandleAsync(http.User, id, member, session, CancellationToken.None));
             if (now is null) return [];
             List<SseItem<string>> items = [];
-            var html = await Fragment.RenderAsync<SeenTasks>(http.RequestServices, (nameof(SeenTasks.Seen), now));
+            var html = await Fragment.RenderAsync(http.RequestServices, SeenTasks.Of(now));
             if (html != tasks) items.Add(new(tasks = html, Parts));
-            html = await Fragment.RenderAsync<SeenPicture>(http.RequestServices, (nameof(SeenPicture.Seen), now));
+            html = await Fragment.RenderAsync(http.RequestServices, SeenPicture.Of(now));
             if (html != picture) items.Add(new(picture = html, "picture"));
             return items;
         });

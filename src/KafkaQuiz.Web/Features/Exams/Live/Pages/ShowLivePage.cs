@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
@@ -15,7 +14,7 @@ internal sealed class ShowLivePage(ReadLive read, SendMessage messages, Scoped<R
         if (await read.HandleAsync(http.User, id, assignment, cancellationToken) is not (var seat, var whole))
             return TypedResults.NotFound();
         var board = whole.GetSitting(LivePages.ReadSittingKey(http.Request));
-        return new RazorComponentResult<LivePage>(new
+        return LivePage.Render(new()
         {
             Seat = seat,
             Board = board,

@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Appeals.Pages;
 
@@ -68,5 +67,5 @@ internal static class AppealPages
 
     private static IResult RenderOwn(OwnAppealView? view, string? why, FormErrors errors) => view is null
         ? TypedResults.NotFound()
-        : new RazorComponentResult<OwnAppealPage>(new { View = view, Why = why, Errors = errors }).WithStatus(errors);
+        : OwnAppealPage.Render(new() { View = view, Why = why, Errors = errors }).WithStatus(errors);
 }

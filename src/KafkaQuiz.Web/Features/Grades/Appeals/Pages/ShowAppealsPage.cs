@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Appeals.Pages;
 
@@ -10,7 +9,7 @@ internal sealed class ShowAppealsPage(ReadFinalGrades grades, Scoped<FinalGradeC
     public async Task<IResult> HandleAsync(HttpContext http, Guid id, FormErrors errors, IFormCollection? typed = null, Guid? member = null)
     {
         if (await grades.HandleAsync(http.User, id, http.RequestAborted) is not { } table) return TypedResults.NotFound();
-        return new RazorComponentResult<AppealsPage>(new
+        return AppealsPage.Render(new()
         {
             Table = table,
             StillOpen = table.MayChange ? await checks.RunAsync(check => check.ListAsync(table, http.RequestAborted)) : [],

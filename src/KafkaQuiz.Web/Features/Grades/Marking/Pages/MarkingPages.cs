@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Grades.Regrades;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Marking.Pages;
 
@@ -49,7 +48,7 @@ internal static class MarkingPages
     private static async Task<IResult> ListAsync(
         HttpContext http, Guid id, Guid assignment, ReadMarking marking, CancellationToken cancellationToken) =>
         await marking.OverviewAsync(http.User, id, assignment, cancellationToken) is { } overview
-            ? new RazorComponentResult<MarkingListPage>(new { Overview = overview })
+            ? MarkingListPage.Render(overview)
             : TypedResults.NotFound();
 
     private static Task<IResult> ShowAsync(
@@ -83,7 +82,7 @@ internal static class MarkingPages
 
         var items = await essays.ReadAsync([essay], cancellationToken);
         var graders = await names.OfAsync([essay.Grade], cancellationToken);
-        return new RazorComponentResult<MarkPage>(new
+        return MarkPage.Render(new()
         {
             Sheet = sheet,
             Essay = essay,
@@ -120,7 +119,7 @@ internal static class MarkingPages
         HttpContext http, EssayRoute route, RubricForm? typed, FormErrors errors, ReadMarking marking, CancellationToken cancellationToken)
     {
         if (await marking.SheetAsync(http.User, route, ClassAct.Manage, cancellationToken) is not { } sheet) return TypedResults.NotFound();
-        return new RazorComponentResult<RubricPage>(new
+        return RubricPage.Render(new()
         {
             Sheet = sheet,
             Attempt = Attempt(http),

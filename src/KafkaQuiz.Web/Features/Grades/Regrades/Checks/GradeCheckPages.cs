@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Checks;
 
@@ -44,7 +43,7 @@ internal static class GradeCheckPages
     {
         if (check is null) return TypedResults.NotFound();
         http.Shows(check.Seat.Class.Id);
-        return new RazorComponentResult<GradeCheckPage>(new
+        return GradeCheckPage.Render(new()
         {
             Check = check,
             Errors = errors,

@@ -55,7 +55,7 @@ internal static class ContentUpdateEndpoints
 
     private static async Task<IResult> RenderAsync(HttpContext http, Guid id, Guid assignment, ReadContentUpdate read, FormErrors errors) =>
         await read.HandleAsync(http.User, id, assignment, http.RequestAborted) is var (seat, update)
-            ? new RazorComponentResult<ContentUpdatePage>(new { Seat = seat, Update = update, Errors = errors }).WithStatus(errors)
+            ? ContentUpdatePage.Render(new(seat, update, errors)).WithStatus(errors)
             : TypedResults.NotFound();
 
     private static async Task<Results<Ok<ContentUpdateJson>, NotFound>> GetAsync(

@@ -2,7 +2,6 @@ using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 
@@ -45,6 +44,6 @@ internal static class AnswerPointsPages
     {
         if (view is null) return TypedResults.NotFound();
         http.Shows(view.Seat.Class.Id, view.Assigned.MemberId);
-        return new RazorComponentResult<AnswerPointsPage>(new { View = view, Form = form, Errors = errors }).WithStatus(errors);
+        return AnswerPointsPage.Render(new(view, form, errors)).WithStatus(errors);
     }
 }

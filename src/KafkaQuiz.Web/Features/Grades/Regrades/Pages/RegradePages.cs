@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 
@@ -42,7 +41,7 @@ internal static class RegradePages
         HttpContext http, string? @class, ReadRegrades regrades, RegradeContent contents, LabCatalog labs, CancellationToken cancellationToken)
     {
         if (await regrades.ListAsync(http.User, Id(@class), cancellationToken) is not { } list) return TypedResults.NotFound();
-        return new RazorComponentResult<RegradeListPage>(new
+        return RegradeListPage.Render(new()
         {
             List = list,
             Content = await contents.WithAssignedLabsAsync(list.Entries.Select(entry => entry.Run.ClassId), cancellationToken),
@@ -81,7 +80,7 @@ internal static class RegradePages
         if (dry is Missing) return TypedResults.NotFound();
         if (dry is RegradePreview { Run: var run }) http.Shows(run.ClassId, subject: run.Subject);
         var all = errors.Count > 0 ? errors : dry.Errors ?? [];
-        return new RazorComponentResult<NewRegradePage>(new
+        return NewRegradePage.Render(new()
         {
             Form = form,
             Errors = all,
@@ -114,7 +113,7 @@ internal static class RegradePages
         if (await regrades.FindAsync(http.User, id, page, cancellationToken) is not { Entry.Run: var run } view) return TypedResults.NotFound();
         http.Shows(run.ClassId, subject: run.Subject);
         var content = await contents.WithAssignedLabsAsync([run.ClassId], cancellationToken);
-        return new RazorComponentResult<RegradePage>(new { View = view, Content = content });
+        return RegradePage.Render(new(view, content));
     }
 
     private static async Task<IResult> UndoAsync(HttpContext http, Guid id, UndoRegrade undo, CancellationToken cancellationToken) =>

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Grades.Regrades.Requests;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 
@@ -32,7 +31,7 @@ internal static class RequestPages
     {
         var list = RegradePages.Id(@class) is { } id ? await requests.OfClassAsync(http.User, id, cancellationToken) : await requests.OwnAsync(http.User, cancellationToken);
         if (list?.Seat is { } seat) http.Shows(seat.Class.Id);
-        return list is null ? TypedResults.NotFound() : new RazorComponentResult<RequestListPage>(new { List = list, Content = course.Content });
+        return list is null ? TypedResults.NotFound() : RequestListPage.Render(new(list, course.Content));
     }
 
     private static Task<IResult> ShowFormAsync(HttpContext http, string? attempt, int? position, AskForRegrade ask, CancellationToken cancellationToken) =>
@@ -40,7 +39,7 @@ internal static class RequestPages
 
     private static async Task<IResult> FormAsync(HttpContext http, RequestForm form, FormErrors errors, AskForRegrade ask, CancellationToken cancellationToken) =>
         await ask.FindAsync(http.User, form.Attempt, form.Position, cancellationToken) is (var run, var item)
-            ? new RazorComponentResult<AskPage>(new { Run = run, Item = item, Errors = errors, form.Why }).WithStatus(errors)
+            ? AskPage.Render(new() { Run = run, Item = item, Errors = errors, Why = form.Why }).WithStatus(errors)
             : TypedResults.NotFound();
 
     private static async Task<IResult> AskAsync(HttpContext http, IFormCollection form, AskForRegrade ask, CancellationToken cancellationToken)
@@ -63,7 +62,7 @@ internal static class RequestPages
     {
         if (await requests.FindAsync(http.User, id, cancellationToken) is not { } view) return TypedResults.NotFound();
         http.Shows(view.Seat.Class.Id, view.Assigned.MemberId);
-        return new RazorComponentResult<RequestPage>(new { View = view, Form = form, Errors = errors, Content = course.Content }).WithStatus(errors);
+        return RequestPage.Render(new(view, form, errors, course.Content)).WithStatus(errors);
     }
 
     private static async Task<IResult> AnswerAsync(

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Rejected;
 
@@ -41,5 +40,5 @@ internal static class RejectedAnswerPages
 
     private static IResult Render(RejectedAnswerList? list, FormErrors errors) => list is null
         ? TypedResults.NotFound()
-        : new RazorComponentResult<RejectedAnswersPage>(new { List = list, Errors = errors }).WithStatus(errors);
+        : RejectedAnswersPage.Render(new(list, errors)).WithStatus(errors);
 }

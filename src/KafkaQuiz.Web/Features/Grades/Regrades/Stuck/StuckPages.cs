@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
@@ -48,7 +47,7 @@ internal static class StuckPages
 
         var typed = await commands.ReadAsync(found.List.Assignment, found.Group, http.RequestAborted);
         http.Shows(new ShownWork(id, null, found.List.Assignment.Scope) { Workspaces = [.. typed.Select(one => one.Learner.Member)] });
-        return new RazorComponentResult<AcceptancePage>(new { Preview = found with { Commands = typed } });
+        return AcceptancePage.Render(found with { Commands = typed });
     }
 
     private static async Task<IResult> AcceptAsync(
@@ -74,6 +73,6 @@ internal static class StuckPages
 
         // The log's filter skips posts and refusals, but this refusal shows the learners again.
         if (errors.Count > 0 && !await access.TryRecordAsync(http, AccessKind.Regrades)) return NoteAccess.Refuse(http);
-        return new RazorComponentResult<StuckPage>(new { List = list, Errors = errors }).WithStatus(errors);
+        return StuckPage.Render(new(list, errors)).WithStatus(errors);
     }
 }

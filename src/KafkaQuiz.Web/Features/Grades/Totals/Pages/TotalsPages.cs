@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Teaching.Learners;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals.Pages;
 
@@ -41,13 +40,11 @@ internal static class TotalsPages
         ReadAssignedContent content, CancellationToken cancellationToken)
     {
         if (await reader.HandleAsync(http.User, id, assignment, cancellationToken) is not { } overview) return TypedResults.NotFound();
-        return new RazorComponentResult<AssignmentOverviewPage>(new
-        {
-            Overview = overview,
-            Cautions = await warnings.HandleAsync(overview.Seat, assignment, cancellationToken),
-            Content = await content.HandleAsync(http.User, overview.Seat, overview.Assignment, cancellationToken),
-            Page = page ?? 1,
-        });
+        return AssignmentOverviewPage.Render(new(
+            overview,
+            await warnings.HandleAsync(overview.Seat, assignment, cancellationToken),
+            await content.HandleAsync(http.User, overview.Seat, overview.Assignment, cancellationToken),
+            page ?? 1));
     }
 
     private static Task<IResult> ShowCategoriesAsync(
@@ -91,8 +88,8 @@ internal static class TotalsPages
         CancellationToken cancellationToken)
     {
         if (await categories.ReadAsync(http.User, id, cancellationToken) is not { } found) return TypedResults.NotFound();
-        var parameters = new { found.Seat, found.Assignments, Typed = typed, Errors = errors };
-        return new RazorComponentResult<CategoriesPage>(parameters).WithStatus(errors);
+        return CategoriesPage.Render(
+            new() { Seat = found.Seat, Assignments = found.Assignments, Typed = typed, Errors = errors }).WithStatus(errors);
     }
 
     private static Task<IResult> ShowFinalGradesAsync(
@@ -107,7 +104,7 @@ internal static class TotalsPages
         if (await reader.HandleAsync(http.User, id, cancellationToken) is not { } table) return TypedResults.NotFound();
         bool offersFinish = table is { MayChange: true, Scale: not null, Rows.Count: > 0 };
         var stillOpen = offersFinish ? await checks.RunAsync(check => check.ListAsync(table, cancellationToken)) : null;
-        return new RazorComponentResult<FinalGradesPage>(new { Table = table, StillOpen = stillOpen, Page = page, Errors = errors })
+        return FinalGradesPage.Render(new() { Table = table, StillOpen = stillOpen, Page = page, Errors = errors })
             .WithStatus(errors);
     }
 
@@ -116,7 +113,7 @@ internal static class TotalsPages
     {
         if (await access.FindAsync(http.User, id, ClassAct.Manage, cancellationToken) is not { } seat) return TypedResults.NotFound();
         var scale = LetterScaleForm.GetPreset(preset) ?? seat.Class.GetLetterScale() ?? LetterScaleForm.GetPreset(LetterScaleForm.Cutoffs)!;
-        return new RazorComponentResult<LetterScalePage>(new { Seat = seat, Form = LetterScaleForm.FromScale(scale) });
+        return LetterScalePage.Render(new() { Seat = seat, Form = LetterScaleForm.FromScale(scale) });
     }
 
     private static async Task<IResult> SetScaleAsync(
@@ -130,7 +127,7 @@ internal static class TotalsPages
         };
         var answer = await decide.SetScaleAsync(http.User, id, typed, cancellationToken);
         if (answer is not FormErrors errors) return ToFinalGrades(answer, id);
-        return new RazorComponentResult<LetterScalePage>(new { Seat = seat, Form = typed, Errors = errors }).WithStatus(errors);
+        return LetterScalePage.Render(new() { Seat = seat, Form = typed, Errors = errors }).WithStatus(errors);
     }
 
     private static async Task<IResult> ReopenAsync(

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews.Pages;
 
@@ -27,7 +26,7 @@ internal static class ReviewPages
         var progress = await reader.OfAsync(course.Content, learner, cancellationToken);
         var (classStep, _) = http.User.HasAccount() ? await plans.FindAsync(http.User.UserId(), progress, null, cancellationToken) : default;
         var (steps, _, schedule) = await queue.HandleAsync(learner, progress, classStep, cancellationToken);
-        return new RazorComponentResult<ReviewPage>(new
+        return ReviewPage.Render(new()
         {
             Schedule = schedule,
             Next = steps.Count > 0 ? steps[0] : null,
@@ -44,6 +43,6 @@ internal static class ReviewPages
         var started = await start.HandleAsync(http.User.UserId(), id, form["objective"], length, form["short"] == "true", cancellationToken);
         return started.Id is { } attempt
             ? new SeeOther(AttemptPages.Address(attempt))
-            : new RazorComponentResult<NotStarted>(new { Why = started.Refused }) { StatusCode = StatusCodes.Status422UnprocessableEntity };
+            : NotStarted.Render(new() { Why = started.Refused }, StatusCodes.Status422UnprocessableEntity);
     }
 }

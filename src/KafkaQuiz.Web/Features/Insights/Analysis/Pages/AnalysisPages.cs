@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis.Pages;
 
@@ -20,14 +19,14 @@ internal static class AnalysisPages
     private static async Task<IResult> CourseAsync(AnalyseCourse analysis, string? from, string? attempts, CancellationToken cancellationToken)
     {
         var (source, rule) = (AnswerSources.Find(from) ?? AnswerSource.Quizzes, AttemptRules.Find(attempts) ?? AttemptRule.First);
-        return new RazorComponentResult<CourseReport>(new { Source = source, Rule = rule, Chapters = await analysis.HandleAsync(source, rule, null, cancellationToken) });
+        return CourseReport.Render(new(source, rule, await analysis.HandleAsync(source, rule, null, cancellationToken)));
     }
 
     private static async Task<IResult> ChapterAsync(AnalyseCourse analysis, int number, string? from, string? attempts, CancellationToken cancellationToken)
     {
         var (source, rule) = (AnswerSources.Find(from) ?? AnswerSource.Quizzes, AttemptRules.Find(attempts) ?? AttemptRule.First);
         return await analysis.HandleAsync(source, rule, number, cancellationToken) is [var chapter]
-            ? new RazorComponentResult<ChapterReport>(new { Source = source, Rule = rule, Figures = chapter })
+            ? ChapterReport.Render(new(source, rule, chapter))
             : TypedResults.NotFound();
     }
 
@@ -35,7 +34,7 @@ internal static class AnalysisPages
         AnalyseQuestion analysis, string section, string name, string? from, string? attempts, string? version, CancellationToken cancellationToken) =>
         await analysis.HandleAsync(
             $"{section}/{name}", AnswerSources.Find(from) ?? AnswerSource.Quizzes, AttemptRules.Find(attempts) ?? AttemptRule.First, null, version, cancellationToken) is { } found
-            ? new RazorComponentResult<QuestionReport>(new { Analysis = found })
+            ? QuestionReport.Render(new() { Analysis = found })
             : TypedResults.NotFound();
 
     private static async Task<IResult> AnswersAsync(
@@ -45,7 +44,7 @@ internal static class AnalysisPages
         var (source, rule) = (AnswerSources.Find(from) ?? AnswerSource.Quizzes, AttemptRules.Find(attempts) ?? AttemptRule.First);
         var filter = new AnswerFilter(option, value);
         return await answers.HandleAsync($"{section}/{name}", source, rule, null, version, filter, page ?? 1, cancellationToken) is { } found
-            ? new RazorComponentResult<AnswerList>(new { Page = found, Filter = filter })
+            ? AnswerList.Render(new() { Page = found, Filter = filter })
             : TypedResults.NotFound();
     }
 }

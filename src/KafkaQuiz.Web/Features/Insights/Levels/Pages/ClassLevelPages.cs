@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels.Pages;
 
@@ -32,7 +31,7 @@ internal static class ClassLevelPages
     private static async Task<IResult> RenderAsync(
         HttpContext http, Guid id, ReadClassLevels read, LevelDatesForm? typed, FormErrors errors, CancellationToken cancellationToken) =>
         await read.HandleAsync(http.User, id, cancellationToken) is { } levels
-            ? new RazorComponentResult<ClassLevelsPage>(new { Levels = levels, Form = typed ?? levels.Dates, Errors = errors })
+            ? ClassLevelsPage.Render(new(levels, typed ?? levels.Dates, errors))
                 .WithStatus(errors)
             : TypedResults.NotFound();
 }

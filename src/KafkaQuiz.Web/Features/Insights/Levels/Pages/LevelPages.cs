@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels.Pages;
 
@@ -31,7 +30,7 @@ internal static class LevelPages
     {
         var seats = await access.OfAsync(http.User, all: false, cancellationToken);
         var status = http.User.FindUserId() is { } learner ? await read.HandleAsync(learner, seats, cancellationToken) : LevelStatus.None;
-        return new RazorComponentResult<LevelStartPage>(new { Status = status });
+        return LevelStartPage.Render(status);
     }
 
     private static async Task<IResult> StartAsync(
@@ -43,7 +42,7 @@ internal static class LevelPages
         var started = await start.HandleAsync(http.User, learner, round, cancellationToken);
         if (started is Guid check) return new SeeOther(Address(check));
         return started is FormErrors errors
-            ? new RazorComponentResult<NotStarted>(new { Why = errors[""] }).WithStatus(errors)
+            ? NotStarted.Render(new() { Why = errors[""] }).WithStatus(errors)
             : TypedResults.NotFound();
     }
 
@@ -53,7 +52,7 @@ internal static class LevelPages
         if (await checks.FindAsync(http.User.UserId(), id, cancellationToken) is not { } view) return TypedResults.NotFound();
         return view.Run.IsFinished
             ? await result.RunAsync(page => page.HandleAsync(http.User, view, cancellationToken))
-            : new RazorComponentResult<LevelQuestionPage>(new { View = view });
+            : LevelQuestionPage.Render(new() { View = view });
     }
 
     private static async Task<IResult> AnswerAsync(
@@ -72,10 +71,12 @@ internal static class LevelPages
         if (view is not { Run.IsFinished: false }) return new SeeOther(Address(id));
 
         bool isStale = outcome == AnswerLevelCheck.Outcome.Stale;
-        return new RazorComponentResult<LevelQuestionPage>(new { View = view, Given = isStale ? null : response, Problem = problem })
+        return LevelQuestionPage.Render(new()
         {
-            StatusCode = isStale ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity,
-        };
+            View = view,
+            Given = isStale ? null : response,
+            Problem = problem,
+        }, isStale ? StatusCodes.Status409Conflict : StatusCodes.Status422UnprocessableEntity);
     }
 
     private static async Task<IResult> FinishAsync(

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels.Pages;
 
@@ -20,7 +19,13 @@ internal sealed class ShowLevelResult(
         var own = await works.OfLearnerAsync(await access.OfAsync(user, all: false, cancellationToken), cancellationToken);
         var assigned = own.Where(work => work.Assignment.Kind == AssignmentKind.ChapterQuiz).Select(work => work.Assignment.Scope);
         var first = await firstStep.FindAsync(user, progress, scope: "", cancellationToken);
-        return new RazorComponentResult<LevelResultPage>(
-            new { View = view, Content = content, Progress = progress.Course, First = first, AssignedQuizzes = assigned.ToList() });
+        return LevelResultPage.Render(new()
+        {
+            View = view,
+            Content = content,
+            Progress = progress.Course,
+            First = first,
+            AssignedQuizzes = assigned.ToList(),
+        });
     }
 }

@@ -59,15 +59,16 @@ internal sealed class RegistrationPages(ManageRegistrations registrations, ToolK
     }
 
     private static RazorComponentResult<RegisteredPage> Registered(LtiProblem? problem, bool isLogged = false) =>
-        new(new { Problem = problem?.Message, IsLogged = isLogged })
+        RegisteredPage.Render(new()
         {
-            StatusCode = problem is null ? StatusCodes.Status200OK : StatusCodes.Status400BadRequest,
-        };
+            Problem = problem?.Message,
+            IsLogged = isLogged,
+        }, problem is null ? StatusCodes.Status200OK : StatusCodes.Status400BadRequest);
 
     private async Task<RazorComponentResult> OverviewAsync(
         HttpContext http, RegistrationForm form, FormErrors errors, string? link = null, string? done = null)
     {
-        return new RazorComponentResult<LmsOverviewPage>(new
+        return LmsOverviewPage.Render(new()
         {
             Registrations = await registrations.ListAsync(http.RequestAborted),
             SigningKey = (await keys.ActiveAsync(http.RequestAborted))[0],
@@ -94,7 +95,7 @@ internal sealed class RegistrationPages(ManageRegistrations registrations, ToolK
 
     private static async Task<IResult> ShowDiagnosticsAsync(
         string? activity, Diagnostics diagnostics, ManageRegistrations registrations, CancellationToken cancellationToken) =>
-        new RazorComponentResult<DiagnosticsPage>(new
+        DiagnosticsPage.Render(new()
         {
             Failures = await diagnostics.ListAsync(activity, cancellationToken),
             Registrations = await registrations.ListAsync(cancellationToken),
@@ -107,8 +108,8 @@ internal sealed class RegistrationPages(ManageRegistrations registrations, ToolK
         if (lms is null) return TypedResults.NotFound();
 
         var refused = await diagnostics.ListRefusedDeploymentsAsync(id, http.RequestAborted);
-        return new RazorComponentResult<RegistrationPage>(
-            new { Id = (Guid?)id, Form = lms.Settings, Errors = errors, RefusedDeployments = refused }).WithStatus(errors);
+        return RegistrationPage.Render(
+            new() { Id = (Guid?)id, Form = lms.Settings, Errors = errors, RefusedDeployments = refused }).WithStatus(errors);
     }
 
     private async Task<IResult> SaveAsync(HttpContext http, Guid? id, IFormCollection form)
@@ -126,7 +127,7 @@ internal sealed class RegistrationPages(ManageRegistrations registrations, ToolK
     }
 
     private static RazorComponentResult Form(Guid? id, RegistrationForm form, FormErrors errors) =>
-        new RazorComponentResult<RegistrationPage>(new { Id = id, Form = form, Errors = errors }).WithStatus(errors);
+        RegistrationPage.Render(new() { Id = id, Form = form, Errors = errors }).WithStatus(errors);
 
     private static RegistrationForm Read(IFormCollection form) => new(form["name"], form["product"], Lines(form["sites"]))
     {

@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.HelpRequests.Pages;
 
@@ -27,7 +26,7 @@ internal static class HelpPages
     private static async Task<IResult> ShowOwnAsync(
         HttpContext http, Guid id, Guid session, AskForHelp ask, CancellationToken cancellationToken) =>
         await ask.ReadAsync(http.User, id, session, cancellationToken) is { } help
-            ? new RazorComponentResult<OwnHelpPage>(new { Help = help })
+            ? OwnHelpPage.Render(new() { Help = help })
             : TypedResults.NotFound();
 
     private static async Task<IResult> AskAsync(
@@ -38,7 +37,7 @@ internal static class HelpPages
         if (answer is Labs.LabRun run) return new SeeOther(LabPages.Address(run.Session.LabId));
         if (answer is not FormErrors errors || await ask.ReadAsync(http.User, id, session, cancellationToken) is not { } help)
             return TypedResults.NotFound();
-        return new RazorComponentResult<OwnHelpPage>(new { Help = help, Typed = typed, Errors = errors }).WithStatus(errors);
+        return OwnHelpPage.Render(new() { Help = help, Typed = typed, Errors = errors }).WithStatus(errors);
     }
 
     private static async Task<IResult> WithdrawAsync(

@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.HelpRequests.Pages;
 
@@ -36,7 +35,7 @@ internal static class WorkspacePages
     {
         if (await see.HandleAsync(http.User, id, member, session, cancellationToken) is not { } seen) return TypedResults.NotFound();
         string? workLog = await logs.HandleAsync(seen.Lab.Entry.Member, seen.Lab.Run, cancellationToken);
-        return new RazorComponentResult<SeenWorkspacePage>(new { Seen = seen, WorkLog = workLog });
+        return SeenWorkspacePage.Render(new() { Seen = seen, WorkLog = workLog });
     }
 
     private static async Task<IResult> ReplyAsync(
@@ -57,9 +56,8 @@ internal static class WorkspacePages
         if (answer is not FormErrors errors) return TypedResults.NotFound();
 
         // Without the workspace, which is shown only by requests that the access log records.
-        var seat = await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken);
-        var parameters = new { Seat = seat, Address = Address(id, member, session), Typed = typed, Errors = errors };
-        return new RazorComponentResult<HelpReplyPage>(parameters).WithStatus(errors);
+        if (await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken) is not { } seat) return TypedResults.NotFound();
+        return HelpReplyPage.Render(new(seat, Address(id, member, session), typed, errors)).WithStatus(errors);
     }
 
     private static async Task<IResult> FollowAsync(
@@ -80,7 +78,7 @@ internal static class WorkspacePages
         var relayPictures = new RelayPictures(relays, time);
         http.Response.RegisterForDisposeAsync(relayPictures);
         (PracticePicture? Picture, DateTimeOffset TakenAt) surveyed = default;
-        var sent = new Dictionary<Type, string>();
+        var sent = new Dictionary<string, string>();
 
         return stream.Of(async () =>
         {
@@ -95,19 +93,19 @@ internal static class WorkspacePages
             }
 
             List<SseItem<string>> items = [];
-            await AddIfChangedAsync<WorkspaceQuestions>(items, "parts", seen);
-            await AddIfChangedAsync<WorkspaceTasks>(items, "parts", seen);
-            if (seen.Lab.Run.Lab.Program is not null) await AddIfChangedAsync<WorkspaceProgram>(items, "parts", seen);
-            await AddIfChangedAsync<WorkspaceTerminals>(items, "parts", seen);
-            await AddIfChangedAsync<WorkspacePicture>(items, "picture", seen);
+            await AddIfChangedAsync(items, "parts", nameof(WorkspaceQuestions), WorkspaceQuestions.Of(seen));
+            await AddIfChangedAsync(items, "parts", nameof(WorkspaceTasks), WorkspaceTasks.Of(seen));
+            if (seen.Lab.Run.Lab.Program is not null)
+                await AddIfChangedAsync(items, "parts", nameof(WorkspaceProgram), WorkspaceProgram.Of(seen));
+            await AddIfChangedAsync(items, "parts", nameof(WorkspaceTerminals), WorkspaceTerminals.Of(seen));
+            await AddIfChangedAsync(items, "picture", nameof(WorkspacePicture), WorkspacePicture.Of(seen));
             return items;
         });
 
-        async Task AddIfChangedAsync<TPart>(List<SseItem<string>> items, string kind, SeenWorkspace seen)
-            where TPart : IComponent
+        async Task AddIfChangedAsync(List<SseItem<string>> items, string kind, string part, RenderFragment content)
         {
-            string html = await Fragment.RenderAsync<TPart>(http.RequestServices, (nameof(WorkspaceTasks.Seen), seen));
-            if (html != sent.GetValueOrDefault(typeof(TPart))) items.Add(new(sent[typeof(TPart)] = html, kind));
+            string html = await Fragment.RenderAsync(http.RequestServices, content);
+            if (html != sent.GetValueOrDefault(part)) items.Add(new(sent[part] = html, kind));
         }
     }
 }

@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
 using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons.Pages;
 
@@ -35,7 +34,7 @@ internal static class LessonPages
         if (own is null) return new SeeOther(ClassLink.Address(id));
         if (refused is not null && own.Poll is { Phase: PollPhase.Open } poll)
             own = own with { Poll = poll with { Item = poll.Item with { Response = refused, Sequence = 0 } } };
-        return new RazorComponentResult<LessonPage>(new { ClassName = seat.Class.Name, Own = own, Errors = errors }).WithStatus(errors);
+        return LessonPage.Render(new(seat.Class.Name, own, errors)).WithStatus(errors);
     }
 
     /// <summary>A whole room answers at once, so only a refusal pays for a database context.</summary>
@@ -55,7 +54,7 @@ internal static class LessonPages
 
     private static async Task<IResult> ShowPanelAsync(HttpContext http, Guid id, ReadOwnLesson read, CancellationToken cancellationToken) =>
         await read.HandleAsync(http.User.UserId(), id, cancellationToken) is { } own
-            ? await Fragment.ToResultAsync<LessonPanel>(http.RequestServices, (nameof(LessonPanel.Own), own))
+            ? await Fragment.ToResultAsync(http.RequestServices, LessonPanel.Of(own))
             : TypedResults.NotFound();
 
     private static async Task<IResult> FollowAsync(

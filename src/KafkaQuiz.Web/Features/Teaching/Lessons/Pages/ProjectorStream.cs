@@ -33,12 +33,9 @@ internal static class ProjectorStream
     private static async Task<List<SseItem<string>>> RenderAsync(HttpContext http, Projection shown, Settings settings)
     {
         // The address is looked up each time, because a laptop may get a new one.
-        string stage = await Fragment.RenderAsync<ProjectorStage>(
-            http.RequestServices,
-            (nameof(ProjectorStage.Shown), shown),
-            (nameof(ProjectorStage.IsPresenter), PresentPages.IsPresenterView(http.Request)),
-            (nameof(ProjectorStage.JoinAddress), PublicAddress.ToShare(settings, http.Request, "/join")));
-        string picture = await Fragment.RenderAsync<ProjectedCluster>(http.RequestServices, (nameof(ProjectedCluster.Shown), shown));
+        string stage = await Fragment.RenderAsync(
+            http.RequestServices, ProjectorStage.Of(shown, PresentPages.IsPresenterView(http.Request), PublicAddress.ToShare(settings, http.Request, "/join")));
+        string picture = await Fragment.RenderAsync(http.RequestServices, ProjectedCluster.Of(shown));
         string revision = shown.Lesson.Revision.ToString(CultureInfo.InvariantCulture);
         return [new(revision, "revision"), new(stage, "stage"), new(picture, "picture")];
     }

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Features.Teaching.Lessons.Pages;
 
 /// <summary>Shows the projector page, or the presenter view.</summary>
@@ -14,7 +12,7 @@ internal sealed class ShowProjection(ReadProjection projection, LessonCatalog ca
         string? bank = isPresenter ? http.Request.Query["bank"].FirstOrDefault() : null;
         string? search = bank is null ? null : http.Request.Query["search"].FirstOrDefault()?.Trim();
         var menu = await catalog.ReadMenuAsync(http.User, shown.Lesson, bank, search, http.RequestAborted);
-        return new RazorComponentResult<PresentPage>(new { Shown = shown, Menu = menu, IsPresenter = isPresenter, Errors = errors })
+        return PresentPage.Render(new(shown, menu, isPresenter, errors))
             .WithStatus(errors);
     }
 }

@@ -34,7 +34,7 @@ internal static class SchedulePages
     {
         if (await access.FindAsync(http.User, id, ClassAct.Oversee, cancellationToken) is not { } seat) return TypedResults.NotFound();
         var schedule = await reader.ReadAsync(seat, cancellationToken);
-        return new RazorComponentResult<SchedulePage>(new
+        return SchedulePage.Render(new()
         {
             Schedule = schedule,
             Details = await page.ReadDetailsAsync(http, schedule),
@@ -67,8 +67,8 @@ internal static class SchedulePages
         var answer = await edit.HandleAsync(http.User, id, list, WorkListFields.ReadSettings(typed), cancellationToken);
         if (answer is int changed) return new SeeOther($"{Address(id)}?changed={changed}");
         if (answer is not FormErrors errors) return TypedResults.NotFound();
-        return new LateResult(async () => new RazorComponentResult<SchedulePage>(
-            new { Schedule = schedule, Details = await page.ReadDetailsAsync(http, schedule), Typed = typed, Errors = errors })
+        return new LateResult(async () => SchedulePage.Render(
+            new() { Schedule = schedule, Details = await page.ReadDetailsAsync(http, schedule), Typed = typed, Errors = errors })
             .WithStatus(errors));
     }
 
@@ -82,7 +82,7 @@ internal static class SchedulePages
         if (answer is int deleted) return new SeeOther($"{Address(id)}?deleted={deleted}");
         if (answer is not FormErrors errors) return TypedResults.NotFound();
         var details = await page.ReadDetailsAsync(http, schedule);
-        return new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Details = details, Selected = selected, Errors = errors })
+        return SchedulePage.Render(new() { Schedule = schedule, Details = details, Selected = selected, Errors = errors })
             .WithStatus(errors);
     }
 
@@ -122,15 +122,15 @@ internal static class SchedulePages
         var preview = form.Plan is null ? null : PlanPreview.Create(schedule, form.Plan, form.FirstDay, course.Content, errors);
         var focus = new PlanFocus(PlanFocus.Templates) { Errors = errors };
         RazorComponentResult result = preview is null
-            ? new RazorComponentResult<SchedulePage>(new
+            ? SchedulePage.Render(new()
             {
                 Schedule = schedule,
                 Details = await page.ReadDetailsAsync(http, schedule),
                 Focus = focus,
-                form.Plan,
+                Plan = form.Plan,
                 PlanStart = form.FirstDay,
             })
-            : new RazorComponentResult<PlanPreviewPage>(new { Schedule = schedule, Preview = preview, Errors = errors });
+            : PlanPreviewPage.Render(new(schedule, errors, preview));
         return result.WithStatus(errors);
     }
 
@@ -150,8 +150,14 @@ internal static class SchedulePages
     {
         if (schedule is null) return TypedResults.NotFound();
         var shift = from is null ? null : DateShift.Parse(ReadShift(from, days), schedule.Seat.Class, errors);
-        var parameters = new { Schedule = schedule, From = from, Days = days ?? "7", Shift = shift, Errors = errors };
-        return new RazorComponentResult<ShiftPage>(parameters).WithStatus(errors);
+        return ShiftPage.Render(new()
+        {
+            Schedule = schedule,
+            From = from,
+            Days = days ?? "7",
+            Shift = shift,
+            Errors = errors,
+        }).WithStatus(errors);
     }
 
     private static ShiftForm ReadShift(string? from, string? days) => new(from, TypedNumber.Whole(days ?? ""));

@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
 using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules.Pages;
 
@@ -13,7 +12,7 @@ internal sealed class ShowPlan(ReadSchedule reader, Scoped<ReadScheduleDetails> 
     {
         if (await reader.HandleAsync(http.User, classId, http.RequestAborted) is not { } schedule) return TypedResults.NotFound();
         var shown = await ReadDetailsAsync(http, schedule);
-        return new RazorComponentResult<SchedulePage>(new { Schedule = schedule, Details = shown, Focus = focus }).WithStatus(focus.Errors);
+        return SchedulePage.Render(new() { Schedule = schedule, Details = shown, Focus = focus }).WithStatus(focus.Errors);
     }
 
     /// <summary>A refused form may still be in the transaction of its change, so this reads apart from it.</summary>

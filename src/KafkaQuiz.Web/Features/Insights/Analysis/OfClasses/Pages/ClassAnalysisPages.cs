@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Insights.Analysis.Pages;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis.OfClasses.Pages;
 
@@ -26,7 +25,7 @@ internal static class ClassAnalysisPages
         var rule = AttemptRules.Find(attempts) ?? AttemptRule.First;
         if (await analysis.HandleAsync(http.User, id, null, rule, cancellationToken) is not { } figures) return TypedResults.NotFound();
         int unapproved = await members.CountAwaitingApprovalAsync(id, cancellationToken);
-        return new RazorComponentResult<ClassReport>(new { Figures = figures, Rule = rule, Unapproved = unapproved });
+        return ClassReport.Render(new() { Figures = figures, Rule = rule, Unapproved = unapproved });
     }
 
     private static async Task<IResult> ShowAssignmentAsync(
@@ -36,9 +35,9 @@ internal static class ClassAnalysisPages
         var rule = AttemptRules.Find(attempts) ?? AttemptRule.First;
         if (await analysis.HandleAsync(http.User, id, assignment, rule, cancellationToken) is not { Assignments: [var figures] } found)
             return TypedResults.NotFound();
-        return new RazorComponentResult<AssignmentReport>(new
+        return AssignmentReport.Render(new()
         {
-            found.Seat,
+            Seat = found.Seat,
             Figures = figures,
             Rule = rule,
             Unapproved = await members.CountAwaitingApprovalAsync(id, cancellationToken),
@@ -49,7 +48,7 @@ internal static class ClassAnalysisPages
     private static async Task<IResult> ShowQuestionAsync(
         HttpContext http, Guid id, Guid assignment, string section, string name, string? attempts, string? version, AnalyseAssignment analysis, CancellationToken cancellationToken) =>
         await analysis.HandleAsync(http.User, id, assignment, $"{section}/{name}", AttemptRules.Find(attempts) ?? AttemptRule.First, version, cancellationToken) is (var seat, var question)
-            ? new RazorComponentResult<QuestionReport>(new { Seat = seat, Analysis = question })
+            ? QuestionReport.Render(new() { Seat = seat, Analysis = question })
             : TypedResults.NotFound();
 
     private static async Task<IResult> ShowAnswersAsync(
@@ -58,7 +57,7 @@ internal static class ClassAnalysisPages
     {
         var (rule, filter) = (AttemptRules.Find(attempts) ?? AttemptRule.First, new AnswerFilter(option, value));
         return await analysis.AnswersAsync(http.User, id, assignment, $"{section}/{name}", rule, version, filter, page ?? 1, cancellationToken) is (var seat, var found)
-            ? new RazorComponentResult<AnswerList>(new { Seat = seat, Page = found, Filter = filter })
+            ? AnswerList.Render(new() { Seat = seat, Page = found, Filter = filter })
             : TypedResults.NotFound();
     }
 
@@ -66,6 +65,6 @@ internal static class ClassAnalysisPages
         HttpContext http, Guid id, Guid assignment, string task, string? lab, string? attempts, ListTask list,
         CancellationToken cancellationToken) =>
         await list.HandleAsync(http.User, id, assignment, lab, task, cancellationToken) is { } results
-            ? new RazorComponentResult<TaskReport>(new { Results = results, Rule = AttemptRules.Find(attempts) ?? AttemptRule.First })
+            ? TaskReport.Render(new() { Results = results, Rule = AttemptRules.Find(attempts) ?? AttemptRule.First })
             : TypedResults.NotFound();
 }

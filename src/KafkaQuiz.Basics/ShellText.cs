@@ -2,31 +2,51 @@ using System.Text;
 
 namespace KafkaQuiz.Basics;
 
-/// <summary>What a POSIX shell makes of quotes and backslashes. Operators, comments and variables are the business of whoever needs them.</summary>
+/// <summary>A word or an operator of a shell line.</summary>
+/// <param name="Value">As it was typed, with its quotes.</param>
+public sealed record ShellToken(int Index, string Value, bool IsOperator = false)
+{
+    public int End => Index + Value.Length;
+
+    /// <summary>The stretches of a word without their quotes. An escaped character counts as quoted.</summary>
+    public IReadOnlyList<(string Text, bool IsQuoted)> Parts { get; init; } = [];
+
+    /// <summary>Whether the line ends within a quote of this word.</summary>
+    public bool IsUnclosed { get; init; }
+}
+
+/// <summary>Splits a line as a POSIX shell does, for code that looks at a command without running it. Nothing is expanded.</summary>
 public static class ShellText
 {
-    /// <summary>The words of a line, with nothing expanded.</summary>
-    public static List<string> Words(string line)
+    /// <summary>The words of one command, without their quotes.</summary>
+    public static List<string> Words(string line) =>
+        [.. Split(line, "").Select(word => string.Concat(word.Parts.Select(part => part.Text)))];
+
+    /// <summary>The words and operators of a line.</summary>
+    /// <param name="signs">The characters that begin an operator, and # if comments are to be skipped.</param>
+    /// <param name="isWindows">Whether a backslash parts folders, and so escapes nothing but a double quote.</param>
+    public static IEnumerable<ShellToken> Split(string line, string signs, bool isWindows = false)
     {
-        var words = new List<string>();
-        var word = new StringBuilder();
-        var inWord = false;
-        for (var at = 0; at < line.Length; at++)
+        for (int at = 0; at < line.Length;)
         {
-            if (char.IsWhiteSpace(line[at]))
+            int length = line.AsSpan(at) switch
             {
-                if (inWord) words.Add(word.ToString());
-                word.Clear();
-                inWord = false;
-                continue;
+                [>= '0' and <= '9', '>', ..] when !signs.Contains('>') => 0,
+                [>= '0' and <= '9', '>', '&', ..] => 3,
+                [>= '0' and <= '9', '>', ..] => 2,
+                [var first, ..] when !signs.Contains(first) => 0,
+                ['&', '&', ..] or ['|', '|', ..] or ['>', '&', ..] => 2,
+                _ => 1,
+            };
+            if (length == 0 && char.IsWhiteSpace(line[at])) at++;
+            else if (length > 0 && line[at] == '#') at = line.IndexOf('\n', at) is >= 0 and var end ? end : line.Length;
+            else
+            {
+                var token = length > 0 ? new(at, line.Substring(at, length), IsOperator: true) : ReadWord(line, at, signs, isWindows);
+                at = token.End;
+                yield return token;
             }
-            inWord = true;
-            if (line[at] is '\'' or '"') at = ReadQuoted(line, at, word);
-            else if (line[at] == '\\' && at + 1 < line.Length) word.Append(line[++at]);
-            else word.Append(line[at]);
         }
-        if (inWord) words.Add(word.ToString());
-        return words;
     }
 
     /// <summary>Appends what a quote holds. Within double quotes a backslash escapes only <c>"</c>, <c>\</c>, <c>$</c>, <c>`</c> and the end of a line.</summary>
@@ -48,5 +68,25 @@ public static class ShellText
             word.Append(text[at]);
         }
         return text.Length;
+    }
+
+    private static ShellToken ReadWord(string line, int start, string signs, bool isWindows)
+    {
+        var parts = new List<(string Text, bool IsQuoted)>();
+        int at = start, plain = start;
+        for (; at < line.Length && !char.IsWhiteSpace(line[at]) && (line[at] == '#' || !signs.Contains(line[at])); at++)
+        {
+            bool isEscape = line.AsSpan(at) is ['\\', var next, ..] && (!isWindows || next == '"');
+            if (!isEscape && line[at] is not ('\'' or '"')) continue;
+            parts.Add((line[plain..at], false));
+            var quoted = new StringBuilder();
+            if (isEscape) quoted.Append(line[++at]);
+            else at = ReadQuoted(line, at, quoted);
+            parts.Add((quoted.ToString(), true));
+            plain = at + 1;
+        }
+
+        if (at > line.Length) return new(start, line[start..]) { Parts = parts, IsUnclosed = true };
+        return new(start, line[start..at]) { Parts = [.. parts, (line[plain..at], false)] };
     }
 }

@@ -7,8 +7,8 @@ using KafkaQuiz.Content;
 namespace KafkaQuiz.Assessment.Commands;
 
 /// <summary>
-/// Splits one command line into words as a POSIX shell does: single and double quotes, backslash, line continuation (also PowerShell's
-/// backtick and cmd's caret at a line's end), a comment at the end. Nothing is expanded: <c>$VAR</c> and <c>*</c> stay as they are typed.
+/// The words of a typed answer, as <see cref="ShellText"/> splits them once a prompt is removed and continued lines are joined (also by
+/// PowerShell's backtick and cmd's caret). Nothing is expanded: <c>$VAR</c> and <c>*</c> stay as they are typed.
 /// What needs more than one command (pipe, redirection, <c>;</c>, <c>&amp;&amp;</c>, substitution) is refused. Quotes and dashes that a word processor made
 /// are read as those that were typed, and told. Where the tool is named by a Windows path, a backslash parts folders and escapes nothing but a quote.
 /// </summary>
@@ -19,61 +19,19 @@ internal static partial class ShellWords
     public static ShellReading Split(string line)
     {
         string text = Joined(TypedText.Plain(line));
-        bool isWindows = WindowsTool().IsMatch(text);
         var words = new List<string>();
-        var word = new StringBuilder();
-        bool inWord = false;
-        for (int at = 0; at < text.Length; at++)
+        foreach (var token in ShellText.Split(text, "|;&<>`\n#", isWindows: WindowsTool().IsMatch(text)))
         {
-            char c = text[at];
-            switch (c)
-            {
-                case '\'' or '"':
-                    at = ShellText.ReadQuoted(text, at, word);
-                    if (at == text.Length) return Refused(unclosed);
-                    inWord = true;
-                    break;
-                case '\\' when isWindows && !text.AsSpan(at + 1).StartsWith("\""):
-                    word.Append(c);
-                    inWord = true;
-                    break;
-                case '\\' when at + 1 < text.Length:
-                    word.Append(text[++at]);
-                    inWord = true;
-                    break;
-                case '\n' when text.AsSpan(at).IsWhiteSpace():
-                    at = text.Length;
-                    break;
-                case '|' or ';' or '&' or '<' or '>' or '`' or '\n':
-                case '$' when at + 1 < text.Length && text[at + 1] == '(':
-                    return Refused(severalCommands);
-                case '#' when !inWord:
-                    at = text.IndexOf('\n', at) is > 0 and var end ? end - 1 : text.Length;
-                    break;
-                case '–' or '—' or '―' when !inWord:
-                    while (at + 1 < text.Length && text[at + 1] is '-' or '–' or '—' or '―') at++;
-                    word.Append(OptionName().Match(text, at + 1).Length > 1 ? "--" : "-");
-                    inWord = true;
-                    break;
-                case '–' or '—' or '―':
-                    word.Append('-');
-                    break;
-                default:
-                    if (char.IsWhiteSpace(c)) EndWord();
-                    else (inWord, _) = (true, word.Append(c));
-                    break;
-            }
+            if (token.IsOperator || token.Parts.Any(part => !part.IsQuoted && part.Text.Contains("$(", StringComparison.Ordinal)))
+                return Refused(severalCommands);
+            if (token.IsUnclosed) return Refused(unclosed);
+
+            string word = string.Concat(token.Parts.Select(part => part.IsQuoted ? part.Text : Dash().Replace(part.Text, "-")));
+            var dashes = LeadingDashes().Match(token.Value);
+            words.Add(dashes.Success ? (dashes.Groups["long"].Success ? "--" : "-") + word[dashes.Length..] : word);
         }
 
-        EndWord();
         return new ShellReading(words, null) { Hint = line.AsSpan().IndexOfAny(typographicCharacters) >= 0 ? typographic : null };
-
-        void EndWord()
-        {
-            if (inWord) words.Add(word.ToString());
-            word.Clear();
-            inWord = false;
-        }
     }
 
     /// <summary>One line from continued ones, without a prompt (<c>$ </c>, <c>me@host:~$ </c>, <c>C:\kafka&gt;</c>) in front.</summary>
@@ -112,8 +70,12 @@ internal static partial class ShellWords
     [GeneratedRegex(@"\\(?:kafka|connect)-[\w-]+(?=[\s.""']|$)|\.bat(?=[\s""']|$)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]
     private static partial Regex WindowsTool();
 
-    [GeneratedRegex(@"\G[^\s=]*", RegexOptions.CultureInvariant)]
-    private static partial Regex OptionName();
+    [GeneratedRegex("[–—―]")]
+    private static partial Regex Dash();
+
+    // A dash stands for two hyphens, except before an option of one letter.
+    [GeneratedRegex(@"^[–—―](?>[-–—―]*)(?=(?<long>[^\s=]{2})?)")]
+    private static partial Regex LeadingDashes();
 }
 
 /// <summary>The words of a line, or what to change so that it can be read.</summary>

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Recording;
+using KafkaQuiz.Basics;
 
 namespace KafkaQuiz.Authoring.Mistakes;
 
@@ -30,7 +31,7 @@ internal static partial class CommandMutations
         var separators = line.Tokens.Where(token => token.Value is ";" or "&&" or "\n").ToList();
         if (separators.Count == 0 || line.HereDocument.Success) yield break;
 
-        var starts = separators.Select(separator => separator.Index + separator.Length).Prepend(0);
+        var starts = separators.Select(separator => separator.End).Prepend(0);
         var ends = separators.Select(separator => separator.Index).Append(line.Text.Length);
         foreach (var (start, end) in starts.Zip(ends))
         {
@@ -65,12 +66,12 @@ internal static partial class CommandMutations
         string option = ToolOptions.WithTwoDashes(token.Value).TrimEnd('=');
         if (!IsOption(token) || ignoredOptions.Contains(option) || Mutation.IsAddress(option)) return [];
 
-        var values = line.Tokens.Skip(position + 1).TakeWhile(next => !IsOption(next) && !CommandLine.IsOperator(next)).ToList();
+        var values = line.Tokens.Skip(position + 1).TakeWhile(next => !IsOption(next) && !next.IsOperator).ToList();
         var last = values.LastOrDefault() ?? token;
-        int end = last.Index + last.Length;
+        int end = last.End;
         string withoutOption = line.Replace(token.Index, end, "");
 
-        var settings = Setting().Matches(line.Text[..end], token.Index + token.Length);
+        var settings = Setting().Matches(line.Text[..end], token.End);
         if (settings.Count > 0)
             return settings.SelectMany(setting => ChangeSetting(line, setting, settings.Count == 1 ? withoutOption : null));
 
@@ -78,7 +79,7 @@ internal static partial class CommandMutations
         return requiredOptions.Contains(option) ? changes : changes.Prepend(Mutation.Without(option, withoutOption));
     }
 
-    private static IEnumerable<Mutation<string>> ChangeValue(CommandLine line, string option, Match token)
+    private static IEnumerable<Mutation<string>> ChangeValue(CommandLine line, string option, ShellToken token)
     {
         string value = token.Value.Trim('"', '\'');
         bool isNumber = int.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out int number);
@@ -116,7 +117,7 @@ internal static partial class CommandMutations
         return line.Replace(start, end, "");
     }
 
-    private static bool IsOption(Match token) => ToolOptions.WithTwoDashes(token.Value).StartsWith("--", StringComparison.Ordinal);
+    private static bool IsOption(ShellToken token) => ToolOptions.WithTwoDashes(token.Value).StartsWith("--", StringComparison.Ordinal);
 
     [GeneratedRegex("""(?<![\w.])(?<key>[a-z][\w.]*)=(?<value>\[[^\]]*\]|[^,\s'"]*)""")]
     private static partial Regex Setting();

@@ -11,7 +11,7 @@ internal static class ContentText
         string? text = SavedText.Read(bytes, out bool fromCodePage);
         if (text is null)
         {
-            faults.Add(FaultSeverity.Error, 1, 1, "bad-encoding", new("파일의 인코딩을 알 수 없습니다. UTF-8도 UTF-16도 CP949도 아닙니다.", "The file's encoding is not recognised: it is not UTF-8, UTF-16 or CP949."),
+            faults.Add(FaultSeverity.Error, 1, 1, "bad-encoding", new("파일의 인코딩을 알 수 없습니다. UTF-8도, BOM이 있는 UTF-16도, CP949도 아닙니다.", "The file's encoding is not recognised: it is not UTF-8, UTF-16 with a byte-order mark, or CP949."),
                 new("편집기에서 UTF-8로 저장하세요.", "Save it as UTF-8."));
         }
         else if (fromCodePage)

@@ -26,6 +26,25 @@ public sealed class XmlImportTests
     [InlineData("<table><tr><td>a<br>b</td></tr></table>", "> a\\\n> b")]
     public void Html_becomes_markdown(string html, string expected) => Assert.Equal(expected, Only<ShortTextQuestion>(Moodle(html)).Info.Ask.Ko);
 
+    [Theory]
+    [InlineData("EUC-KR", 949, "똠방")]
+    [InlineData("MS949", 949, "똠방")]
+    [InlineData("UTF-8", 949, "똠방")]
+    [InlineData("EUC-KR", 65001, "똠방")]
+    [InlineData("UTF-8", 1200, "똠방")]
+    [InlineData("ISO-8859-1", 1252, "“créé”")]
+    [InlineData("windows-1252", 1252, "créé")]
+    [InlineData("GB2312", 936, "分区")]
+    public void Xml_is_read_as_it_was_saved(string declared, int codePage, string ask)
+    {
+        var encoding = CodePagesEncodingProvider.Instance.GetEncoding(codePage) ?? Encoding.GetEncoding(codePage);
+        byte[] file = encoding.GetBytes($"<?xml version='1.0' encoding='{declared}'?>{Moodle(ask)}");
+
+        var item = Assert.Single(QuestionImporter.Read(codePage == 1200 ? [.. encoding.Preamble, .. file] : file).Items);
+
+        Assert.Equal(ask, item.Question!.Info.Ask.Ko);
+    }
+
     [Fact]
     public void Scripts_handlers_and_foreign_images_are_removed_and_named()
     {

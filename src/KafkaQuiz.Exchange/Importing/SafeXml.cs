@@ -1,6 +1,4 @@
 using System.Text;
-using System.Text.RegularExpressions;
-using System.Text.Unicode;
 using System.Xml;
 using System.Xml.Linq;
 using KafkaQuiz.Content;
@@ -8,20 +6,18 @@ using KafkaQuiz.Content;
 namespace KafkaQuiz.Exchange.Importing;
 
 /// <summary>Reads XML without a DTD, so no entity is expanded and nothing is fetched. Elements are found by their local names.</summary>
-internal static partial class SafeXml
+internal static class SafeXml
 {
     // QTI files often have a DOCTYPE, so it is ignored rather than refused.
     private static readonly XmlReaderSettings settings = new() { DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, IgnoreComments = true };
 
-    /// <summary>The text of a file in the encodings that rosters may have, or in Latin-1 if an XML declaration says so.</summary>
-    public static string Decode(byte[] file)
-    {
-        string start = Encoding.Latin1.GetString(file, 0, Math.Min(file.Length, 100));
-        if (DeclaresLatin1().IsMatch(start) && !Utf8.IsValid(file))
-            return CodePagesEncodingProvider.Instance.GetEncoding(1252)!.GetString(file);
-        return SavedText.Read(file, out _) ?? throw new ImportException(
-            "텍스트 파일이 아니거나 인코딩을 알 수 없습니다. UTF-8로 저장해 주세요.", "This is not a text file, or its encoding is unknown. Save it as UTF-8.");
-    }
+    // XmlReader looks code pages up by name.
+    static SafeXml() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
+
+    /// <summary>The text of a file. Unicode wins over an XML declaration, which pasted XML keeps from its file.</summary>
+    public static string Decode(byte[] file) => SavedText.Read(file, out _, FindCodePage(file)) ?? throw new ImportException(
+        "텍스트 파일이 아니거나 인코딩을 알 수 없습니다(BOM이 없는 UTF-16 등). UTF-8로 저장해 주세요.",
+        "This is not a text file, or its encoding is unknown, such as UTF-16 without a byte-order mark. Save it as UTF-8.");
 
     public static XElement Parse(string text)
     {
@@ -72,6 +68,23 @@ internal static partial class SafeXml
 
     public static int Line(this XElement element) => ((IXmlLineInfo)element).LineNumber;
 
-    [GeneratedRegex(@"\A<\?xml[^>]*encoding\s*=\s*[""'](iso-8859-1|windows-1252)", RegexOptions.IgnoreCase)]
-    private static partial Regex DeclaresLatin1();
+    // Windows programs declare ISO-8859-1 and EUC-KR but write their supersets, which XmlReader would misread without an error.
+    private static int FindCodePage(byte[] file)
+    {
+        using var reader = new XmlTextReader(new MemoryStream(file)) { DtdProcessing = DtdProcessing.Prohibit, XmlResolver = null };
+        try
+        {
+            return (file.AsSpan().StartsWith("<?xml"u8) && reader.Read() ? reader.Encoding?.WebName : null) switch
+            {
+                "iso-8859-1" => 1252,
+                null or "euc-kr" => SavedText.KoreanCodePage,
+                var name => CodePagesEncodingProvider.Instance.GetEncoding(name)?.CodePage ?? SavedText.KoreanCodePage,
+            };
+        }
+        catch (XmlException)
+        {
+            // It does not know the names that Python and Java write, cp949 and MS949.
+            return SavedText.KoreanCodePage;
+        }
+    }
 }

@@ -34,7 +34,9 @@ public sealed record RosterRefusal(RosterRefusalCause Cause, long? Limit = null,
         RosterRefusalCause.Password => new("암호가 걸린 통합 문서입니다.", "The workbook is protected by a password."),
         RosterRefusalCause.DocumentSecurity => new("문서 보안(DRM)으로 암호화된 파일입니다.", "The file is encrypted by document security (DRM)."),
         RosterRefusalCause.Damaged => new("통합 문서가 손상되어 읽을 수 없습니다.", "The workbook is damaged and cannot be read."),
-        RosterRefusalCause.UnknownEncoding => new("파일의 문자 인코딩을 알 수 없습니다.", "The file's character encoding is not recognised."),
+        RosterRefusalCause.UnknownEncoding => new(
+            "파일의 문자 인코딩을 알 수 없습니다. UTF-8도, BOM이 있는 UTF-16도, CP949도 아닙니다.",
+            "The file's character encoding is not recognised: it is not UTF-8, UTF-16 with a byte-order mark, or CP949."),
         RosterRefusalCause.NoTitles => new("'학번', '이름', '이메일' 같은 열 제목을 찾지 못했습니다.", "No column headers such as 'Student ID', 'Name' or 'Email' were found."),
         RosterRefusalCause.NoSuchSheet => new($"'{Name}' 시트가 없습니다.", $"There is no sheet '{Name}'."),
         _ => throw new InvalidOperationException($"{Cause} has no sentence."),
@@ -71,7 +73,7 @@ public enum RosterRefusalCause
     /// <summary>More rows than <see cref="RosterOptions.MostRows"/>.</summary>
     TooManyRows,
 
-    /// <summary>The workbook unpacks to more than <see cref="RosterOptions.MostUnpackedBytes"/>, or has a million texts.</summary>
+    /// <summary>The workbook unpacks to more than <see cref="RosterOptions.MostUnpackedBytes"/>, or holds too much text.</summary>
     TooMuchInside,
 
     /// <summary>A binary workbook (.xls) that cannot be read.</summary>

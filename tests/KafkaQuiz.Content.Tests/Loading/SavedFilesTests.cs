@@ -12,7 +12,6 @@ public sealed class SavedFilesTests
     [InlineData("utf-8")]
     [InlineData("utf-8 with a mark")]
     [InlineData("utf-16")]
-    [InlineData("utf-16 without a mark")]
     [InlineData("utf-16 big endian")]
     [InlineData("cp949")]
     [InlineData("decomposed")]
@@ -23,7 +22,6 @@ public sealed class SavedFilesTests
         {
             "utf-8 with a mark" => [0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes(Bank)],
             "utf-16" => [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(Bank)],
-            "utf-16 without a mark" => Encoding.Unicode.GetBytes(Bank),
             "utf-16 big endian" => [0xFE, 0xFF, .. Encoding.BigEndianUnicode.GetBytes(Bank)],
             "cp949" => CodePagesEncodingProvider.Instance.GetEncoding(949)!.GetBytes(Bank),
             "decomposed" => Encoding.UTF8.GetBytes(Bank.Normalize(NormalizationForm.FormD)),
@@ -31,6 +29,21 @@ public sealed class SavedFilesTests
             _ => Encoding.UTF8.GetBytes(Bank),
         };
         Assert.Equal(Read(Encoding.UTF8.GetBytes(Bank)), Read(saved));
+    }
+
+    [Theory]
+    [InlineData("utf-16LE", "section: 4.3")]
+    [InlineData("utf-16BE", "section: 4.3")]
+    [InlineData("utf-16LE", Bank)]
+    [InlineData("utf-16BE", Bank)]
+    public void Utf16_without_a_mark_is_refused(string encoding, string text) =>
+        Assert.Null(SavedText.Read(Encoding.GetEncoding(encoding).GetBytes(text), out _));
+
+    [Fact]
+    public void A_file_that_ends_within_a_letter_is_refused()
+    {
+        Assert.Null(SavedText.Read([0xFF, 0xFE, .. Encoding.Unicode.GetBytes("복제")[..^1]], out _));
+        Assert.Null(SavedText.Read([0xEF, 0xBB, 0xBF, .. Encoding.UTF8.GetBytes("복제")[..^1]], out _));
     }
 
     [Fact]

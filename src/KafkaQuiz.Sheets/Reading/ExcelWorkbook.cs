@@ -2,18 +2,17 @@ using System.Globalization;
 using System.Text;
 using ExcelDataReader;
 using ExcelDataReader.Exceptions;
+using KafkaQuiz.Content;
 using KafkaQuiz.Sheets.Rosters;
 
 namespace KafkaQuiz.Sheets.Reading;
 
-/// <summary>Reads workbooks (.xlsx, and .xls of Excel 5 to 2003) with ExcelDataReader.</summary>
+/// <summary>
+/// Reads workbooks (.xlsx, and .xls of Excel 5 to 2003) with ExcelDataReader. A small file can keep it busy for long, so the server calls
+/// this only in a process with limits.
+/// </summary>
 internal static class ExcelWorkbook
 {
-    private const int KoreanCodePage = 949;
-
-    // The library also yields the blank cells between values, so two values far apart would cost as much as a full sheet.
-    private const long MaxVisitedCells = 100_000_000;
-
     // The library looks code pages up by number.
     static ExcelWorkbook() => Encoding.RegisterProvider(CodePagesEncodingProvider.Instance);
 
@@ -24,8 +23,7 @@ internal static class ExcelWorkbook
         {
             using var reader = kind == FileKind.Archive ? OpenArchive(file, limits) : OpenBinary(file);
             var workbook = new LoadedWorkbook(limits.MostRows);
-            long visited = 0;
-            for (bool more = reader.ResultsCount > 0; more; more = reader.NextResult()) ReadSheet(reader, workbook, ref visited);
+            for (bool more = reader.ResultsCount > 0; more; more = reader.NextResult()) ReadSheet(reader, workbook);
             return workbook;
         }
         catch (InvalidPasswordException)
@@ -40,12 +38,13 @@ internal static class ExcelWorkbook
     }
 
     private static IExcelDataReader OpenArchive(byte[] file, RosterOptions limits) =>
-        ExcelReaderFactory.CreateOpenXmlReader(new MemoryStream(XlsxPackage.Repack(file, limits.MostUnpackedBytes, RawCell.MostLetters)));
+        ExcelReaderFactory.CreateOpenXmlReader(new MemoryStream(XlsxPackage.Repack(file, limits.MostUnpackedBytes)));
 
     private static IExcelDataReader OpenBinary(byte[] file) => ExcelReaderFactory.CreateBinaryReader(
-        new MemoryStream(new CompoundFile(file).ReadWorkbook()), new() { FallbackEncoding = Encoding.GetEncoding(KoreanCodePage) });
+        new MemoryStream(new CompoundFile(file).ReadWorkbook()),
+        new() { FallbackEncoding = Encoding.GetEncoding(SavedText.KoreanCodePage) });
 
-    private static void ReadSheet(IExcelDataReader reader, LoadedWorkbook workbook, ref long visited)
+    private static void ReadSheet(IExcelDataReader reader, LoadedWorkbook workbook)
     {
         bool isHidden = reader.VisibleState is "hidden" or "veryhidden";
         workbook.BeginSheet(reader.Name ?? "", isHidden);
@@ -53,7 +52,6 @@ internal static class ExcelWorkbook
         int columns = Math.Min(reader.FieldCount, RawRow.MostColumns + 1);
         for (int number = 1; !workbook.IsSheetFull && reader.Read(); number++)
         {
-            if ((visited += columns + 1) > MaxVisitedCells) throw new RefusedFileException(RosterRefusalCause.TooMuchInside);
             var row = new RawRow(number, [], IsHidden: reader.RowHeight == 0);
             for (int column = 0; column < columns; column++) row.Set(column, ReadCell(reader, column));
             workbook.Add(row);

@@ -6,7 +6,7 @@ using KafkaQuiz.Sheets.Rosters;
 
 namespace KafkaQuiz.Sheets.Reading;
 
-/// <summary>Repacks an .xlsx file for ExcelDataReader, which has no limits and expects the parts as Excel writes them.</summary>
+/// <summary>Repacks an .xlsx file for ExcelDataReader, which expects the parts as Excel writes them.</summary>
 public sealed class XlsxPackage
 {
     private static readonly XNamespace relationships = "http://schemas.openxmlformats.org/package/2006/relationships";
@@ -14,29 +14,27 @@ public sealed class XlsxPackage
         new() { XmlResolver = null, DtdProcessing = DtdProcessing.Prohibit, CloseInput = true };
 
     private readonly Dictionary<string, ZipArchiveEntry> parts = new(StringComparer.OrdinalIgnoreCase);
-    private readonly UnpackedBytes unpacked;
+    private long bytesLeft;
 
     private XlsxPackage(ZipArchive archive, long maxUnpackedBytes)
     {
-        unpacked = new(maxUnpackedBytes);
+        bytesLeft = maxUnpackedBytes;
         // Some programs write Windows' separators into the archive.
         foreach (var entry in archive.Entries) parts.TryAdd(entry.FullName.Replace('\\', '/').TrimStart('/'), entry);
     }
 
     /// <summary>The workbook as ExcelDataReader needs it. Throws if the file is no workbook, is damaged or unpacks to too much.</summary>
-    /// <param name="file">The whole file.</param>
-    /// <param name="maxUnpackedBytes">The limit for all parts that are read.</param>
-    /// <param name="maxCellLength">A longer text is cut soon after this many characters.</param>
-    public static byte[] Repack(byte[] file, long maxUnpackedBytes, int maxCellLength = int.MaxValue)
+    /// <param name="maxUnpackedBytes">For all parts that are read. The command line has no limited process to stop it.</param>
+    public static byte[] Repack(byte[] file, long maxUnpackedBytes)
     {
         using var source = new ZipArchive(new MemoryStream(file, writable: false), ZipArchiveMode.Read);
         using var repacked = new MemoryStream();
         using (var target = new ZipArchive(repacked, ZipArchiveMode.Create))
-            new XlsxPackage(source, maxUnpackedBytes).CopyTo(target, maxCellLength);
+            new XlsxPackage(source, maxUnpackedBytes).CopyTo(target);
         return repacked.ToArray();
     }
 
-    private void CopyTo(ZipArchive target, int maxCellLength)
+    private void CopyTo(ZipArchive target)
     {
         string main = ReadRelations("").Find(relation => relation.Type == "officeDocument")?.Part ?? "xl/workbook.xml";
         if (!parts.ContainsKey(main) || !main.EndsWith(".xml", StringComparison.OrdinalIgnoreCase)) throw NoWorkbook();
@@ -73,7 +71,7 @@ public sealed class XlsxPackage
         {
             using var reader = Open(part)!;
             using var copy = Create(name);
-            XlsxPart.Copy(reader, copy, maxCellLength);
+            XlsxPart.Copy(reader, copy);
         }
     }
 
@@ -100,12 +98,21 @@ public sealed class XlsxPackage
             : "";
 
     private XmlReader? Open(string part) =>
-        parts.TryGetValue(part, out var entry) ? XmlReader.Create(unpacked.Count(entry.Open()), settings) : null;
+        parts.TryGetValue(part, out var entry) ? XmlReader.Create(Unpack(entry), settings) : null;
+
+    // ZipArchive inflates no more than an entry declares. Many sheets can name the same part, so each reading counts.
+    private Stream Unpack(ZipArchiveEntry entry)
+    {
+        ulong size = Math.Max((ulong)entry.Length, (ulong)entry.CompressedLength);
+        if (size > (ulong)bytesLeft) throw new RefusedFileException(RosterRefusalCause.TooMuchInside);
+        bytesLeft -= (long)size;
+        return entry.Open();
+    }
 
     private RefusedFileException NoWorkbook()
     {
         string type = parts.TryGetValue("mimetype", out var entry)
-            ? new StreamReader(unpacked.Count(entry.Open()), Encoding.ASCII).ReadLine() ?? ""
+            ? new StreamReader(Unpack(entry), Encoding.ASCII).ReadLine() ?? ""
             : "";
         if (type.Contains("hwp", StringComparison.Ordinal)) return new(RosterRefusalCause.Hwp);
         string name = type.Contains("opendocument", StringComparison.Ordinal) ? "OpenDocument"

@@ -1,33 +1,27 @@
 using System.Xml;
-using KafkaQuiz.Sheets.Rosters;
 
 namespace KafkaQuiz.Sheets.Reading;
 
 /// <summary>
-/// Copies a part of an .xlsx file within limits, and respells what ExcelDataReader would silently misread. The list is in
+/// Copies a part of an .xlsx file, and respells what ExcelDataReader would silently misread. The list is in
 /// docs/contributing/features.md.
 /// </summary>
-internal sealed class XlsxPart(XmlReader reader, XmlWriter writer, int maxCellLength)
+internal sealed class XlsxPart(XmlReader reader, XmlWriter writer)
 {
     private const string Main = "http://schemas.openxmlformats.org/spreadsheetml/2006/main";
     private const string Relationships = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private const string FirstUnreadCell = "SG1";
     private const string DateFormat = "14";
     private const int LastRowOfExcel = 1_048_576;
-    // A roster at the limit of rows has fewer different texts even if every cell holds another one.
-    private const int MaxTexts = 1_000_000;
 
-    private readonly char[] buffer = new char[256];
     private readonly HashSet<string> customFormats = [];
     private int row;
     private int column;
-    private int texts;
-    private int cellLength;
 
-    public static void Copy(XmlReader reader, Stream target, int maxCellLength)
+    public static void Copy(XmlReader reader, Stream target)
     {
         using var writer = XmlWriter.Create(target, new() { NewLineHandling = NewLineHandling.Entitize });
-        new XlsxPart(reader, writer, maxCellLength).CopyNodes();
+        new XlsxPart(reader, writer).CopyNodes();
     }
 
     private void CopyNodes()
@@ -46,7 +40,7 @@ internal sealed class XlsxPart(XmlReader reader, XmlWriter writer, int maxCellLe
                     writer.WriteEndElement();
                     break;
                 case XmlNodeType.Text or XmlNodeType.CDATA or XmlNodeType.Whitespace or XmlNodeType.SignificantWhitespace when isValue:
-                    CopyText();
+                    writer.WriteString(reader.Value);
                     break;
             }
         }
@@ -55,8 +49,6 @@ internal sealed class XlsxPart(XmlReader reader, XmlWriter writer, int maxCellLe
     private void CopyElement()
     {
         var (name, isEmpty) = (reader.LocalName, reader.IsEmptyElement);
-        if (name is "c" or "si") cellLength = 0;
-        if (name == "si" && ++texts > MaxTexts) throw new RefusedFileException(RosterRefusalCause.TooMuchInside);
         if (name == "numFmt") customFormats.Add(reader.GetAttribute("numFmtId") ?? "");
         if (name == "row") BeginRow();
         if (name == "c") column = CellRange.ColumnOf(reader.GetAttribute("r")) ?? column + 1;
@@ -69,10 +61,9 @@ internal sealed class XlsxPart(XmlReader reader, XmlWriter writer, int maxCellLe
         if (name == "t") writer.WriteAttributeString("xml", "space", null, "preserve");
         if (isTooFarRight) writer.WriteAttributeString("r", FirstUnreadCell);
         if (name == "col" && reader.GetAttribute("width") is null) writer.WriteAttributeString("width", "8");
-        bool hasHeight = reader.GetAttribute("ht") is not null;
         while (reader.MoveToNextAttribute())
         {
-            if (reader.NamespaceURI.Length == 0 && Respell(name, hasHeight) is { } value)
+            if (reader.NamespaceURI.Length == 0 && Respell(name) is { } value)
                 writer.WriteAttributeString(reader.LocalName, value);
             else if (name == "sheet" && reader.LocalName == "id")
                 writer.WriteAttributeString("id", Relationships, reader.Value);
@@ -89,31 +80,16 @@ internal sealed class XlsxPart(XmlReader reader, XmlWriter writer, int maxCellLe
     }
 
     /// <summary>The value to write for the current attribute; null to leave it out.</summary>
-    private string? Respell(string element, bool hasHeight) => (element, reader.LocalName, reader.Value) switch
+    private string? Respell(string element) => (element, reader.LocalName, reader.Value) switch
     {
         ("row", "r", _) => null,
         ("c", "r", var cell) => column < RawRow.MostColumns && CellRange.ColumnOf(cell) is not null ? cell.ToUpperInvariant() : null,
         ("c", "t", "e") => "str",
-        ("xf", "numFmtId", var id) when IsEastAsianDate(id) => DateFormat,
-        ("xf", "applyNumberFormat", _) => null,
+        // The library gives these times of Korean Excel their Chinese formats.
+        ("xf", "numFmtId", "32" or "33") when !customFormats.Contains(reader.Value) => DateFormat,
         // The library reports a row without a height as it does a hidden one.
         (_, "defaultRowHeight", _) => null,
-        (_, "customHeight", _) when !hasHeight => null,
-        (_, "hidden" or "customHeight" or "customWidth" or "date1904", "true") => "1",
+        (_, "hidden" or "customHeight" or "customWidth", "true") => "1",
         (_, _, var value) => value,
     };
-
-    // ECMA-376 part 1, 18.8.30.
-    private bool IsEastAsianDate(string id) =>
-        int.TryParse(id, out int number) && number is (>= 27 and <= 36) or (>= 50 and <= 58) && !customFormats.Contains(id);
-
-    // No more of a text than needed is ever in memory.
-    private void CopyText()
-    {
-        while (cellLength < maxCellLength && reader.ReadValueChunk(buffer, 0, buffer.Length) is > 0 and var count)
-        {
-            writer.WriteChars(buffer, 0, count);
-            cellLength += count;
-        }
-    }
 }

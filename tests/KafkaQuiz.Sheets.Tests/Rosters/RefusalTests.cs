@@ -60,6 +60,17 @@ public sealed class RefusalTests
     }
 
     [Fact]
+    public void A_part_that_understates_its_size_is_not_unpacked_beyond_it()
+    {
+        string rows = "<row><c t=\"str\"><v>학번</v></c></row>" + string.Concat(Enumerable.Repeat("<row/>", 500_000));
+        byte[] file = WorkbookTests.Bare(rows);
+        byte[] size = BitConverter.GetBytes(Encoding.UTF8.GetByteCount($"<worksheet><sheetData>{rows}</sheetData></worksheet>"));
+        while (file.AsSpan().IndexOf(size) is >= 0 and var at) BitConverter.GetBytes(1000).CopyTo(file, at);
+
+        Assert.Equal(new(RosterRefusalCause.Damaged), Sample.Refusal(file, new() { MostUnpackedBytes = 1_000_000 }));
+    }
+
+    [Fact]
     public void Rows_and_columns_that_no_spreadsheet_has_cost_nothing()
     {
         var roster = Sample.Roster(WorkbookTests.Bare("""

@@ -35,8 +35,13 @@ internal sealed partial class KeyTable
     /// <summary>The table in a typed text or a document; null if there is none, or if the text has more keys as a list.</summary>
     public static KeyTable? FromText(string text)
     {
+        // Typed text is read in the server's own process, so it is never opened as a workbook.
+        byte[] bytes = Encoding.UTF8.GetBytes(text);
+        if (QuestionImporter.IsContainer(bytes))
+            return null;
+
         // In a typed list, "1,3" is one key.
-        var table = FromFile(Encoding.UTF8.GetBytes(text), needsHeader: !text.Contains('\t', StringComparison.Ordinal)) ?? FromWords(text);
+        var table = FromFile(bytes, needsHeader: !text.Contains('\t', StringComparison.Ordinal)) ?? FromWords(text);
         if (table is null)
             return null;
         var listed = KeyList.ReadTable(text).Where(entry => entry.Value.Answers.Exists(key => ChoiceKey.StartsWithLabel(key.FirstLine)));

@@ -149,5 +149,9 @@ internal sealed class StartAssignment(
         new(attempt, kind, assignment.Scope, FeedbackTiming.End);
 
     /// <summary>What came of it.</summary>
-    internal static ClassAnswer<BegunWork> Answer(StartAttempt.Result begun) => begun.Id is { } id ? new BegunWork(id, null) : new FormErrors("", begun.Refused!);
+    internal static ClassAnswer<BegunWork> Answer(StartAttempt.Result begun) => begun switch
+    {
+        StartAttempt.Started started => new BegunWork(started.Id, null),
+        StartAttempt.Refused refused => new FormErrors("", refused.Why),
+    };
 }

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Rules;
 using KafkaQuiz.Data.Labs;
@@ -28,40 +27,35 @@ internal sealed class SubmitEvidence(LabSessions sessions, LabGrading grading, T
     /// <summary>What is missing is refused here, not met by a check.</summary>
     private static readonly JsonSerializerOptions Strict = new(EvidenceJson.Options) { RespectNullableAnnotations = true };
 
-    /// <param name="Verdict">Of the server; null where there is a problem.</param>
-    /// <param name="Problem">Why nothing was graded, and what to do.</param>
-    /// <param name="Status">HTTP status of a problem.</param>
-    internal sealed record Result(LabVerdict? Verdict, LocalizedText? Problem, int Status = StatusCodes.Status422UnprocessableEntity);
+    internal readonly union Result(LabVerdict, Refusal, Missing);
 
-    /// <returns>What came of it, or null where the learner has no such session.</returns>
-    public async Task<Result?> HandleAsync(Guid learner, Guid sessionId, Stream body, CancellationToken cancellationToken)
+    public async Task<Result> HandleAsync(Guid learner, Guid sessionId, Stream body, CancellationToken cancellationToken)
     {
-        if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
+        if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return new Missing();
         if (OwnLab.IsOwn(run.Session.LabId))
         {
             // Its checks are private, and lab check would need them on the learner's computer.
-            return new Result(null, new(
+            return new Refusal(new(
                 "강사가 만든 실습은 lab check로 제출할 수 없습니다. 실습 화면에서 클러스터를 고르세요.",
                 "An instructor's lab cannot be submitted with lab check. Choose a cluster on the lab's page."));
         }
 
-        if (run.Lab.Incident is not null) return new Result(null, ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
+        if (run.Lab.Incident is not null) return new Refusal(ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
         // A history is recorded by the server. One that is sent in could say anything.
-        if (run.Lab.Program is not null) return new Result(null, ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
+        if (run.Lab.Program is not null) return new Refusal(ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
         // The command line knows nothing of the rules, so it collects no evidence for them.
         if (run.Lab.Tasks.Any(task => task.Id == AttachedRules.TaskId))
-            return new Result(null, ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
+            return new Refusal(ConnectCluster.WhyOnlyPractice(run.Lab.Definition));
         if (run.Cluster.CanCollect)
         {
-            return new Result(null, new(
+            return new Refusal(new(
                 "이 세션은 서버가 직접 또는 릴레이로 클러스터를 읽어 채점하므로 lab check가 필요 없습니다. 그래도 쓰려면 실습 화면에서 연결을 끊은 뒤 다시 보내세요.",
                 "The server reads this session's cluster itself, directly or through the relay, so you do not need lab check. "
                     + "To use it anyway, disconnect the cluster on the lab page, then submit again."));
         }
         if (await ReadAsync(body, cancellationToken) is not { } text)
         {
-            return new Result(
-                null,
+            return new Refusal(
                 new(
                     $"채점 근거가 {MostBytes / 1024 / 1024} MiB를 넘어 받을 수 없습니다. 파티션과 컨슈머가 더 적은 새 클러스터에서 다시 실행하세요.",
                     $"The evidence exceeds the limit of {MostBytes / 1024 / 1024} MiB. Run it again on a fresh cluster with fewer partitions and consumers."),
@@ -69,12 +63,12 @@ internal sealed class SubmitEvidence(LabSessions sessions, LabGrading grading, T
         }
         if (Parse(text) is not { } evidence || !CanBeGraded(run, evidence))
         {
-            return new Result(null, new(
+            return new Refusal(new(
                 "채점 근거를 읽을 수 없습니다. 서버와 같은 버전의 kafkaquiz로 `lab check`를 다시 실행하세요.",
                 "The evidence cannot be read. Run `lab check` again with the same kafkaquiz version as the server."));
         }
         var verdict = await grading.JudgeAsync(run, Timed(evidence), LabEvaluationBy.SelfReported, null, cancellationToken);
-        return verdict is null ? null : new Result(verdict, null);
+        return verdict is null ? new Missing() : verdict;
     }
 
     /// <summary>At the server's time; looks that were taken since the last submission keep their distance from this one.</summary>

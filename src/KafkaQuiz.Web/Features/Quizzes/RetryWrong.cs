@@ -17,12 +17,12 @@ internal sealed class RetryWrong(AttemptReader reader, StartAttempt start, Curre
     {
         if (await reader.FindAsync(learner, id, cancellationToken) is not { } attempt) return null;
         if (!attempt.IsSubmitted)
-            return StartAttempt.Result.Refuse(T("아직 제출하지 않은 시도입니다. 먼저 제출해 주세요.", "This attempt has not been submitted yet. Submit it first."));
+            return new StartAttempt.Refused(T("아직 제출하지 않은 시도입니다. 먼저 제출해 주세요.", "This attempt has not been submitted yet. Submit it first."));
         if (attempt.IsHeldBack)
-            return StartAttempt.Result.Refuse(T("아직 결과가 공개되지 않은 퀴즈입니다. 공개된 뒤에 다시 풀 수 있습니다.", "The results of this quiz have not been released yet. You can retry it once they are."));
+            return new StartAttempt.Refused(T("아직 결과가 공개되지 않은 퀴즈입니다. 공개된 뒤에 다시 풀 수 있습니다.", "The results of this quiz have not been released yet. You can retry it once they are."));
         if (attempt.Level != ReleaseLevel.Keys)
         {
-            return StartAttempt.Result.Refuse(T(
+            return new StartAttempt.Refused(T(
                 "정답이 공개되지 않은 퀴즈는 다시 풀 수 없습니다.", "You cannot retry a quiz whose correct answers have not been released."));
         }
 
@@ -45,20 +45,20 @@ internal sealed class RetryWrong(AttemptReader reader, StartAttempt start, Curre
         ];
         if (shown.Length == 0 && attempt.Items.Any(attempt.IsWithheld))
         {
-            return StartAttempt.Result.Refuse(T(
+            return new StartAttempt.Refused(T(
                 "남은 문제는 풀고 있는 퀴즈나 시험에도 나오는 문제입니다. 그 결과가 공개된 뒤에 다시 풀어 보세요.",
                 "The remaining questions are also in an exam or your open quiz. Retry them once its results are out."));
         }
 
         if (shown.Length == 0 && attempt.Items.Any(item => item.Points < Fraction.Of(item.Variant.Points)))
         {
-            return StartAttempt.Result.Refuse(T(
+            return new StartAttempt.Refused(T(
                 "틀린 문제는 연습에 더 이상 나오지 않습니다. 같은 절의 다른 문제를 연습해 보세요.",
                 "The questions you missed have been retired or are not for practice. Practise other questions from the same section."));
         }
 
         if (shown.Length == 0)
-            return StartAttempt.Result.Refuse(T("다시 풀 문제가 없습니다. 모두 맞혔습니다.", "There is nothing to retry: all your answers were correct."));
+            return new StartAttempt.Refused(T("다시 풀 문제가 없습니다. 모두 맞혔습니다.", "There is nothing to retry: all your answers were correct."));
 
         var request = new StartAttempt.Request(newId, kind, scope, FeedbackTiming.Each);
         return await start.BeginAsync(learner, request, content, seed, shown, id, cancellationToken);

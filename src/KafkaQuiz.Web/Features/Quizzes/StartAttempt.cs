@@ -36,20 +36,20 @@ internal sealed class StartAttempt(
         public int? Length { get; init; }
     }
 
-    /// <summary>
-    /// An id, or the reason why nothing was started, in the reader's language. The attempt itself where it is new.
-    /// </summary>
-    internal sealed record Result(Guid? Id, string? Refused, RunAttempt? Run)
-    {
-        public static Result Refuse(string why) => new(null, why, null);
-    }
+    /// <param name="Run">The attempt itself where it is new.</param>
+    internal sealed record Started(Guid Id, RunAttempt? Run);
+
+    /// <param name="Why">In the reader's language.</param>
+    internal sealed record Refused(string Why);
+
+    internal readonly union Result(Started, Refused);
 
     public async Task<Result> HandleAsync(Guid learner, Request request, CancellationToken cancellationToken)
     {
         var content = course.Content;
         if (!QuestionDraw.HasScope(content, request.Kind, request.Scope))
         {
-            return Result.Refuse(T(
+            return new Refused(T(
                 "코스에 없는 장이나 절입니다. 코스 화면에서 다시 골라 주세요.", "The course has no such chapter or section. Choose one on the course page."));
         }
 
@@ -73,13 +73,13 @@ internal sealed class StartAttempt(
                 .Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
         if (shown.Length == 0 && withheld.Count > 0 && QuestionDraw.Pool(content, request.Kind, request.Scope).Any())
         {
-            return Result.Refuse(T(
+            return new Refused(T(
                 "이 범위의 문제는 풀고 있는 퀴즈나 시험에도 출제됩니다. 그 결과가 공개된 뒤에 연습하거나 다른 절을 골라 주세요.",
                 "These questions are also in an exam or your open quiz. Practise them once its results are out, or choose another section."));
         }
 
         if (shown.Length == 0)
-            return Result.Refuse(T("아직 문제가 준비되지 않았습니다. 다른 절을 골라 주세요.", "There are no questions here yet. Choose another section."));
+            return new Refused(T("아직 문제가 준비되지 않았습니다. 다른 절을 골라 주세요.", "There are no questions here yet. Choose another section."));
         return await BeginAsync(learner, request, content, seed, shown, null, cancellationToken);
     }
 
@@ -99,7 +99,7 @@ internal sealed class StartAttempt(
             string refusal = T(
                 "지금은 이 과제에 출제할 수 있는 문제가 없습니다. 강사에게 알려 주세요.",
                 "No questions are available for this assignment right now. Please tell your instructor.");
-            if (request.For is null) return Result.Refuse(refusal);
+            if (request.For is null) return new Refused(refusal);
 
             // An attempt in progress has its questions, and goes on.
             request = request with { RefusalIfNew = request.RefusalIfNew ?? refusal };
@@ -107,7 +107,7 @@ internal sealed class StartAttempt(
 
         QuestionVariant[] shown = [.. draw.Questions.Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
         var result = await BeginAsync(learner, request with { Points = draw.Points }, content, seed, shown, null, cancellationToken);
-        if (request.For is not null && result.Id is not null) await kept.KeepAsync(assignment, questions);
+        if (request.For is not null && result is Started) await kept.KeepAsync(assignment, questions);
         return result;
     }
 
@@ -154,12 +154,12 @@ internal sealed class StartAttempt(
             : await writer.WriteForLearnerAsync(learner, transaction => AddAsync(transaction, start, request), cancellationToken);
         if (added) recent.Remember(attempt.Id, shown);
         if (added && request.For is null) devices.Ignore(attempt.Id);
-        if (outcome == AssignedStart.Running) return new Result(running, null, null);
-        if (outcome != AssignedStart.Allowed) return Result.Refuse(Why(outcome));
-        if (request.RefusalIfNew is { } refusal) return Result.Refuse(refusal);
+        if (outcome == AssignedStart.Running) return new Started(running!.Value, null);
+        if (outcome != AssignedStart.Allowed) return new Refused(Why(outcome));
+        if (request.RefusalIfNew is { } refusal) return new Refused(refusal);
         return owner == learner
-            ? new Result(attempt.Id, null, added ? Fresh(attempt, weighted) : null)
-            : Result.Refuse(T("이미 사용한 id입니다. 새 id로 다시 시작해 주세요.", "This id is already in use. Start again with a new one."));
+            ? new Started(attempt.Id, added ? Fresh(attempt, weighted) : null)
+            : new Refused(T("이미 사용한 id입니다. 새 id로 다시 시작해 주세요.", "This id is already in use. Start again with a new one."));
     }
 
     /// <summary>Adds the attempt; for an assignment only if it may begin now.</summary>

@@ -78,12 +78,9 @@ internal sealed class ClassMail(
         Guid classId, List<Guid> members, CancellationToken cancellationToken)
     {
         var optOuts = database.Set<RosterOptOut>();
-        var learners = await (
-            from member in database.EnrolledLearners().AsNoTracking()
-            where member.ClassId == classId && EF.Parameter(members).Contains(member.Id)
-            join found in database.Set<User>() on member.UserId equals found.Id into accounts
-            from account in accounts.DefaultIfEmpty()
-            select new
+        var learners = await database.EnrolledLearners().AsNoTracking()
+            .Where(member => member.ClassId == classId && EF.Parameter(members).Contains(member.Id))
+            .LeftJoin(database.Set<User>(), member => member.UserId, account => account.Id, (member, account) => new
             {
                 Member = member,
                 Address = account == null ? member.Email : account.Email,

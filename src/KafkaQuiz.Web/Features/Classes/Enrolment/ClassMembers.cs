@@ -171,18 +171,16 @@ internal sealed class ClassMembers(ClassAccess access, KafkaQuizDbContext databa
     /// <summary>Those that a query finds in classes that the caller has access to.</summary>
     internal async Task<IReadOnlyList<MemberEntry>> ReadAsync(IQueryable<ClassMember> members, CancellationToken cancellationToken)
     {
-        var rows = await (
-            from member in members.AsNoTracking()
-            join found in database.Set<User>() on member.UserId equals found.Id into accounts
-            from account in accounts.DefaultIfEmpty()
-            select new MemberAccount(
+        var rows = await members.AsNoTracking()
+            .LeftJoin(database.Set<User>(), member => member.UserId, account => account.Id, (member, account) => new MemberAccount(
                 member,
                 account == null ? null : account.DisplayName,
                 account == null ? null : account.Email,
                 account != null && account.EmailConfirmed && !account.ConfirmedWithoutSignIn,
                 !member.IsUnverified ? null : database.UserClaims
                     .Where(claim => claim.UserId == member.UserId && claim.ClaimType == OrganisationClaims.Number)
-                    .Max(claim => claim.ClaimValue))).ToListAsync(cancellationToken);
+                    .Max(claim => claim.ClaimValue)))
+            .ToListAsync(cancellationToken);
         return ToEntries(rows);
     }
 

@@ -46,7 +46,7 @@ internal sealed class StartReview(ReadReviews reviews, StartAttempt start, Grade
         var idea = isShort ? IdeaProgress.List(content, grades).FirstOrDefault(one => $"{one.Section.Id}/{one.Objective}" == objective) : null;
         var drawn = idea is null ? questions : WeakSpots.Draw(content, idea, grades, withheld.ToHashSet(), seed);
         QuestionVariant[] shown = [.. drawn.Where(question => !withheld.Contains(question.Id)).Take(length ?? Most).Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
-        if (shown.Length == 0) return StartAttempt.Result.Refuse(Nothing(questions.Count > 0, objective));
+        if (shown.Length == 0) return new StartAttempt.Refused(Nothing(questions.Count > 0, objective));
         return await start.BeginAsync(learner, new(newId, AttemptKind.Review, "", FeedbackTiming.Each), content, seed, shown, null, cancellationToken);
     }
 

@@ -20,21 +20,18 @@ internal sealed class CleanUpCluster(
         "정리할 Kafka가 연결되어 있지 않습니다. 실습 화면에서 내 Kafka를 먼저 연결하세요.",
         "Your own Kafka is not connected. Connect it on the lab's page first.");
 
-    /// <param name="View">Null if there is a problem.</param>
-    /// <param name="Problem">Why the cluster cannot be reached.</param>
-    internal sealed record Result(CleanUpView? View, LocalizedText? Problem = null);
+    internal readonly union Result(CleanUpView, Refusal, Missing);
 
     /// <param name="learner">Whose labs they are.</param>
     /// <param name="sessionId">The session whose connection is used.</param>
     /// <param name="selected">Ids of items; empty to only list them. An id that is not in the list now is ignored.</param>
     /// <param name="cancellationToken">Of the request.</param>
-    /// <returns>Null if the learner has no such session.</returns>
-    public async Task<Result?> HandleAsync(
+    public async Task<Result> HandleAsync(
         Guid learner, Guid sessionId, IReadOnlyCollection<string?> selected, CancellationToken cancellationToken)
     {
-        if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return null;
+        if (await sessions.FindAsync(learner, sessionId, cancellationToken) is not { } run) return new Missing();
         if (run.Cluster is not OwnCluster cluster || await cluster.FindRouteAsync(hosts, cancellationToken) is not { } route)
-            return new Result(null, NoOwnCluster);
+            return new Refusal(NoOwnCluster);
 
         var (attempts, inProgress) = await pastAttempts.ListAsync(learner, cancellationToken);
         await using var cleaner = new ClusterCleaner(ClusterConnections.WithKnownBrokers(route.Target, run.Baseline), route.Policy);
@@ -50,11 +47,11 @@ internal sealed class CleanUpCluster(
 
             var remaining = found.Select(leftover => Describe(leftover, inProgress, refused))
                 .Where(item => item.Problem is not null || !selected.Contains(item.Id));
-            return new Result(new CleanUpView([.. remaining], chosen.Count - refused.Count));
+            return new CleanUpView([.. remaining], chosen.Count - refused.Count);
         }
         catch (NotGradableException exception)
         {
-            return new Result(null, exception.Fault.Cause == NotGradableCause.NoRelay ? NoOwnCluster : exception.Fault.Message);
+            return new Refusal(exception.Fault.Cause == NotGradableCause.NoRelay ? NoOwnCluster : exception.Fault.Message);
         }
     }
 

@@ -37,18 +37,21 @@ internal static class CleanUpEndpoints
     }
 
     private static async Task<IResult> ShowAsync(HttpContext http, string lab, Guid session, CleanUpCluster cleanUp) =>
-        await cleanUp.HandleAsync(http.User.UserId(), session, [], http.RequestAborted) is { } result
-            ? Render(lab, session, result)
-            : new SeeOther(LabPages.Address(lab));
+        Render(lab, session, await cleanUp.HandleAsync(http.User.UserId(), session, [], http.RequestAborted), notice: null);
 
     private static async Task<IResult> SubmitAsync(
-        HttpContext http, string lab, Guid session, IFormCollection form, CleanUpCluster cleanUp) =>
-        await cleanUp.HandleAsync(http.User.UserId(), session, form["item"], http.RequestAborted) is { } result
-            ? Render(lab, session, result, form["item"].Count == 0 ? T("정리할 항목을 선택해 주세요.", "Select the items to clean up.") : null)
-            : new SeeOther(LabPages.Address(lab));
+        HttpContext http, string lab, Guid session, IFormCollection form, CleanUpCluster cleanUp)
+    {
+        var result = await cleanUp.HandleAsync(http.User.UserId(), session, form["item"], http.RequestAborted);
+        return Render(lab, session, result, form["item"].Count == 0 ? T("정리할 항목을 선택해 주세요.", "Select the items to clean up.") : null);
+    }
 
-    private static RazorComponentResult<CleanUpPage> Render(string lab, Guid session, CleanUpCluster.Result result, string? notice = null) =>
-        CleanUpPage.Render(new() { Lab = lab, Session = session, View = result.View, Problem = result.Problem?.Shown() ?? notice });
+    private static IResult Render(string lab, Guid session, CleanUpCluster.Result result, string? notice) => result switch
+    {
+        CleanUpView view => CleanUpPage.Render(new() { Lab = lab, Session = session, View = view, Problem = notice }),
+        Refusal refusal => CleanUpPage.Render(new() { Lab = lab, Session = session, View = null, Problem = refusal.Why.Shown() }),
+        Missing => new SeeOther(LabPages.Address(lab)),
+    };
 
     private static async Task<Results<Ok<CleanUpView>, ProblemHttpResult>> ListAsync(
         HttpContext http, Guid session, CleanUpCluster cleanUp) =>
@@ -58,11 +61,11 @@ internal static class CleanUpEndpoints
         HttpContext http, Guid session, CleanUpJson body, CleanUpCluster cleanUp) =>
         Respond(await cleanUp.HandleAsync(http.User.UserId(), session, body.Items ?? [], http.RequestAborted));
 
-    private static Results<Ok<CleanUpView>, ProblemHttpResult> Respond(CleanUpCluster.Result? result) => result switch
+    private static Results<Ok<CleanUpView>, ProblemHttpResult> Respond(CleanUpCluster.Result result) => result switch
     {
-        null => TypedResults.Problem(
+        Missing => TypedResults.Problem(
             T("해당 실습 세션을 찾을 수 없습니다.", "There is no such lab session."), statusCode: StatusCodes.Status404NotFound),
-        { View: { } view } => TypedResults.Ok(view),
-        _ => TypedResults.Problem(result.Problem!.Shown(), statusCode: StatusCodes.Status422UnprocessableEntity),
+        CleanUpView view => TypedResults.Ok(view),
+        Refusal refusal => TypedResults.Problem(refusal.Why.Shown(), statusCode: refusal.Status),
     };
 }

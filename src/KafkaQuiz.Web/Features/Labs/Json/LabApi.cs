@@ -164,9 +164,9 @@ internal static class LabApi
         if (await sessions.FindAsync(http.User.UserId(), session, cancellationToken) is not { } run) return NoSession();
         return await submit.HandleAsync(http.User.UserId(), session, http.Request.Body, cancellationToken) switch
         {
-            null => NoSession(),
-            { Problem: { } problem } refused => Problem(refused.Status, problem.Shown()),
-            var graded => TypedResults.Ok(LabVerdictJson.Of(await verdicts.ShowAsync(run, graded.Verdict!, cancellationToken))),
+            LabVerdict verdict => TypedResults.Ok(LabVerdictJson.Of(await verdicts.ShowAsync(run, verdict, cancellationToken))),
+            Refusal refusal => Problem(refusal.Status, refusal.Why.Shown()),
+            Missing => NoSession(),
         };
     }
 

@@ -101,17 +101,17 @@ internal static class AttemptApi
     {
         var learner = http.User.UserId();
         var started = await retry.HandleAsync(learner, id, body?.Id ?? SentId.ForNew(http) ?? Guid.CreateVersion7(time.GetUtcNow()), cancellationToken);
-        return started is null ? NoSuchAttempt() : await BegunAsync(started, learner, reader, cancellationToken);
+        return started.HasValue ? await BegunAsync(started.Value, learner, reader, cancellationToken) : NoSuchAttempt();
     }
 
     internal static async Task<Results<Created<AttemptJson>, ProblemHttpResult>> BegunAsync(
-        StartAttempt.Result started, Guid learner, AttemptReader reader, CancellationToken cancellationToken)
+        StartAttempt.Result started, Guid learner, AttemptReader reader, CancellationToken cancellationToken) => started switch
     {
-        if (started.Id is not { } id) return Problem(422, started.Refused!);
         // Only an attempt that was there before is read.
-        var run = started.Run ?? await reader.FindAsync(learner, id, cancellationToken);
-        return TypedResults.Created($"/api/v1/attempts/{id}", AttemptJson.Of(run!));
-    }
+        StartAttempt.Started(var id, var run) =>
+            TypedResults.Created($"/api/v1/attempts/{id}", AttemptJson.Of(run ?? (await reader.FindAsync(learner, id, cancellationToken))!)),
+        StartAttempt.Refused refused => Problem(422, refused.Why),
+    };
 
     private static async Task<Results<Ok<AttemptJson>, ProblemHttpResult>> GetAsync(
         HttpContext http, Guid id, bool? hold, SubmitAttempt submit, ReadGains gains, CancellationToken cancellationToken)

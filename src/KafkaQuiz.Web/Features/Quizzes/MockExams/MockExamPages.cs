@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Quizzes.MockExams;
 
@@ -30,8 +29,6 @@ internal static class MockExamPages
 
         var newId = Guid.TryParse(form["id"], out var given) ? given : Guid.CreateVersion7(time.GetUtcNow());
         var started = await start.HandleAsync(learner, newId, form["exam"], cancellationToken);
-        return started.Id is { } id
-            ? new SeeOther(AttemptPages.Address(id, 1))
-            : NotStarted.Render(new() { Why = started.Refused }, StatusCodes.Status422UnprocessableEntity);
+        return AttemptPages.Begun(started, id => AttemptPages.Address(id, 1));
     }
 }

@@ -25,12 +25,12 @@ internal sealed class StartMockExam(
     {
         var content = course.Content;
         if (content.FindMockExam(examId) is not { } exam)
-            return StartAttempt.Result.Refuse(T("없는 모의고사입니다. 목록에서 다시 골라 주세요.", "There is no such mock exam. Choose one from the list."));
+            return new StartAttempt.Refused(T("없는 모의고사입니다. 목록에서 다시 골라 주세요.", "There is no such mock exam. Choose one from the list."));
 
         var earlier = await exams.HandleAsync(learner, cancellationToken);
         if (earlier.Find(attempt => attempt.SubmittedAt is null) is { } running)
         {
-            return running.Scope == exam.Id ? new(running.Id, null, null) : StartAttempt.Result.Refuse(T(
+            return running.Scope == exam.Id ? new StartAttempt.Started(running.Id, null) : new StartAttempt.Refused(T(
                 "다른 모의고사가 진행 중입니다. 먼저 그 시험을 제출해 주세요.", "Another mock exam is in progress. Submit that one first."));
         }
 
@@ -51,7 +51,7 @@ internal sealed class StartMockExam(
         var questions = draw.Draw(seed);
         if (questions.Count < MockExam.Length)
         {
-            return StartAttempt.Result.Refuse(T(
+            return new StartAttempt.Refused(T(
                 "지금은 출제할 수 있는 문제가 부족합니다. 진행 중인 퀴즈나 시험이 끝난 뒤에 다시 시도해 주세요.",
                 "Too few questions are available right now. Try again once your open quizzes and exams are over."));
         }
@@ -63,7 +63,8 @@ internal sealed class StartMockExam(
         };
         QuestionVariant[] shown = [.. questions.Select(question => variants.Draw(question, seed, asked.Seeds(question.Id)))];
         var started = await start.BeginAsync(learner, request, content, seed, shown, null, cancellationToken);
-        if (started.Run is not null) await writer.WriteAsync(state => QuestionFlags.KeepOnlyAsync(state, learner, newId), cancellationToken);
+        if (started is StartAttempt.Started { Run: not null })
+            await writer.WriteAsync(state => QuestionFlags.KeepOnlyAsync(state, learner, newId), cancellationToken);
         return started;
     }
 

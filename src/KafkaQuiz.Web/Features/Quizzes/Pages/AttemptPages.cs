@@ -134,12 +134,18 @@ internal static class AttemptPages
         HttpContext http, Guid id, IFormCollection form, RetryWrong retry, TimeProvider time, CancellationToken cancellationToken)
     {
         var newId = Guid.TryParse(form["id"], out var given) ? given : Guid.CreateVersion7(time.GetUtcNow());
-        return await retry.HandleAsync(http.User.UserId(), id, newId, cancellationToken) is { } started ? Begun(http, started) : TypedResults.NotFound();
+        var started = await retry.HandleAsync(http.User.UserId(), id, newId, cancellationToken);
+        return started.HasValue ? Begun(http, started.Value) : TypedResults.NotFound();
     }
 
-    private static IResult Begun(HttpContext http, StartAttempt.Result started) => started.Id is { } id
-        ? See(Beginning(http, id))
-        : NotStarted.Render(new() { Why = started.Refused }, StatusCodes.Status422UnprocessableEntity);
+    private static IResult Begun(HttpContext http, StartAttempt.Result started) => Begun(started, id => Beginning(http, id));
+
+    /// <summary>Leads to the attempt, or says why there is none.</summary>
+    internal static IResult Begun(StartAttempt.Result result, Func<Guid, string> address) => result switch
+    {
+        StartAttempt.Started started => new SeeOther(address(started.Id)),
+        StartAttempt.Refused refused => NotStarted.Render(new() { Why = refused.Why }, StatusCodes.Status422UnprocessableEntity),
+    };
 
     /// <summary>The one form of a running attempt: saves what the page holds, then does what the pressed button says.</summary>
     private static async Task<IResult> AnswerAsync(

@@ -121,9 +121,7 @@ internal static class ReviewApi
         if (body?.Questions is < 1 or > StartReview.Most) return AttemptApi.Problem(StatusCodes.Status400BadRequest, AttemptApi.WrongLength);
         var learner = http.User.UserId();
         var started = await start.HandleAsync(learner, body?.Id ?? SentId.ForNew(http) ?? Guid.CreateVersion7(time.GetUtcNow()), body?.Objective, body?.Questions, isShort: false, cancellationToken);
-        if (started.Id is not { } id) return AttemptApi.Problem(StatusCodes.Status422UnprocessableEntity, started.Refused!);
-        var run = started.Run ?? await reader.FindAsync(learner, id, cancellationToken);
-        return TypedResults.Created($"/api/v1/attempts/{id}", AttemptJson.Of(run!));
+        return await AttemptApi.BegunAsync(started, learner, reader, cancellationToken);
     }
 
     private static async Task<Results<NoContent, ValidationProblem>> SetExamAsync(

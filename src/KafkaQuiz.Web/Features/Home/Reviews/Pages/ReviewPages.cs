@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews.Pages;
 
@@ -41,8 +40,6 @@ internal static class ReviewPages
         var id = Guid.TryParse(form["id"], out var given) ? given : Guid.CreateVersion7(time.GetUtcNow());
         int? length = QuestionDraw.ReadLength(form["questions"].ToString());
         var started = await start.HandleAsync(http.User.UserId(), id, form["objective"], length, form["short"] == "true", cancellationToken);
-        return started.Id is { } attempt
-            ? new SeeOther(AttemptPages.Address(attempt))
-            : NotStarted.Render(new() { Why = started.Refused }, StatusCodes.Status422UnprocessableEntity);
+        return AttemptPages.Begun(started, attempt => AttemptPages.Address(attempt));
     }
 }

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Basics;
 /// and evidence and recordings store it as JSON. Numbers order all events of a machine, and continue after a sleep.
 /// </summary>
 /// <param name="Number">Of the first.</param>
-/// <param name="Last">Of the last.</param>
 /// <param name="At">When the last was, by the cluster's own clock.</param>
 /// <param name="Kind">What it tells.</param>
 public sealed record JournalEvent(long Number, long Last, DateTimeOffset At, JournalKind Kind)

@@ -15,7 +15,6 @@ internal sealed class ConnectionPool : IDisposable
     private readonly NpgsqlDataSource _direct;
     private readonly NpgsqlDataSource _pooled;
 
-    /// <param name="route">The server.</param>
     /// <param name="size">The maximum of connections; null for the address's.</param>
     /// <param name="settings">Of the server, each as <c>name=value</c> without spaces.</param>
     public ConnectionPool(ServerRoute route, int? size, params string[] settings)

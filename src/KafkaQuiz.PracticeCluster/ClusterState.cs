@@ -37,7 +37,6 @@ internal sealed class ClusterState
     }
 
     /// <summary>A copy of a cluster for nodes that the network cuts off from it (<see cref="NetworkCut"/>).</summary>
-    /// <param name="home">The cluster.</param>
     /// <param name="away">Ids of these nodes: their logs are no copies.</param>
     public ClusterState(ClusterState home, IReadOnlyCollection<int> away)
         : this(home)

@@ -1,7 +1,6 @@
 namespace KafkaQuiz.Practice;
 
 /// <summary>As much of a record as a picture of its partition needs.</summary>
-/// <param name="Offset">Its offset.</param>
 /// <param name="Kind">Data, a tombstone or a transaction marker.</param>
 public sealed record RecordPreview(long Offset, StoredRecordKind Kind)
 {

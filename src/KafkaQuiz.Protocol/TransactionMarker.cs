@@ -7,7 +7,6 @@ public static class TransactionMarker
 {
     /// <param name="commit">True for COMMIT, false for ABORT.</param>
     /// <param name="producerId">The transaction's producer.</param>
-    /// <param name="producerEpoch">Its epoch.</param>
     /// <param name="coordinatorEpoch">Leader epoch of the transaction coordinator's partition.</param>
     /// <param name="timestamp">Milliseconds.</param>
     public static byte[] Build(bool commit, long producerId, short producerEpoch, int coordinatorEpoch, long timestamp)

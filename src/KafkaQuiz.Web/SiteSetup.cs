@@ -132,7 +132,6 @@ internal static class SiteSetup
     }
 
     /// <param name="app">The built application.</param>
-    /// <param name="settings">Its settings.</param>
     /// <param name="limitsRates">False for a host that ends before its process: ASP.NET Core never stops the limiters' timers.</param>
     public static void UseSite(this WebApplication app, Settings settings, bool limitsRates = true)
     {

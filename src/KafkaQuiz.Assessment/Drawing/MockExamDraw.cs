@@ -5,7 +5,6 @@ using KafkaQuiz.Content.Questions;
 namespace KafkaQuiz.Assessment.Drawing;
 
 /// <summary>Draws a mock exam by the weights of its areas (docs/reference/progress.md#mock-exams).</summary>
-/// <param name="content">The course.</param>
 /// <param name="exam">Which exam.</param>
 internal sealed class MockExamDraw(CourseContent content, MockExam exam)
 {

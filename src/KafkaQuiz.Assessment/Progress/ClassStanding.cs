@@ -95,7 +95,6 @@ public sealed record ClassWork(
 
 /// <summary>A learner's result in an assigned quiz of a chapter.</summary>
 /// <param name="Chapter">The chapter's number.</param>
-/// <param name="AssignmentId">The assignment.</param>
 /// <param name="IsExam">An exam takes precedence over homework on the same chapter.</param>
 /// <param name="Result">0 to 100; null while there is none, or it is withheld.</param>
 /// <param name="At">When it was handed in or entered.</param>
@@ -119,7 +118,6 @@ public sealed record ClassStanding(IReadOnlyList<Requirement> Requirements)
         Requirements.Any(one => one.Kind != RequirementKind.Day) && Requirements.All(one => one.IsMet) ? Requirements.Max(one => one.MetAt) : null;
 
     /// <summary>Judges what a learner did by a rule.</summary>
-    /// <param name="rule">The rule.</param>
     /// <param name="work">What was done.</param>
     /// <param name="now">When it is judged.</param>
     public static ClassStanding Of(ClassRule rule, ClassWork work, DateTimeOffset now)

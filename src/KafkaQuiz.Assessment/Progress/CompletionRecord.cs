@@ -39,13 +39,11 @@ public sealed record RuleInForce(
 
 /// <summary>How and when a learner completed the course. It is kept as it is, so that later content does not take a completion back.</summary>
 /// <param name="At">When the last thing that the rule asked for was done.</param>
-/// <param name="Rule">The rule.</param>
 /// <param name="Chapters">What was passed until then, by number.</param>
 /// <param name="Labs">The required labs, in the order of the rule.</param>
 public sealed record CompletionRecord(DateTimeOffset At, RuleInForce Rule, IReadOnlyList<PassedChapter> Chapters, IReadOnlyList<CompletedLab> Labs)
 {
     /// <summary>Judges a learner with <see cref="ClassStanding"/> by the course's rule, and describes the outcome.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="quizzes">The learner's submitted chapter quizzes, in any order.</param>
     /// <param name="labs">The labs that the learner completed, in any order; others than the required ones do not matter.</param>
     /// <returns>Null where the course is not complete.</returns>

@@ -31,7 +31,6 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
         LabTimes.Count > 0 || AllChapters.Any(chapter => chapter.Started || chapter.Sections.Any(section => section.Skipped > 0));
 
     /// <summary>Computes it for the content of today: grades of retired questions count, those of questions that are no longer there do not.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="grades">The learner's grades in force, in any order.</param>
     /// <param name="quizzes">The learner's submitted chapter quizzes, in any order.</param>
     /// <param name="passedLabs">Ids of the labs that the learner passed.</param>
@@ -40,7 +39,6 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
         Of(content, grades, quizzes, passedLabs, ReadOnlyDictionary<string, DateTimeOffset>.Empty);
 
     /// <summary>The same for a learner who has skipped questions. They keep a section from being known, and change no mastery.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="grades">The learner's grades in force, in any order.</param>
     /// <param name="quizzes">The learner's submitted chapter quizzes, in any order.</param>
     /// <param name="passedLabs">Ids of the labs that the learner passed.</param>

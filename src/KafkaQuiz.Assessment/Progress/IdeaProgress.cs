@@ -29,7 +29,6 @@ public sealed record IdeaProgress(Section Section, string? Objective, int Answer
     public bool Covers(Question question) => question.Section == Section.Id && question.Info.Objective == Objective;
 
     /// <summary>Every idea on which the learner was graded, the weakest first; ties are in the order of the course.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="grades">The learner's grades in force, in any order.</param>
     public static IReadOnlyList<IdeaProgress> List(CourseContent content, IEnumerable<GradeEntry> grades)
     {

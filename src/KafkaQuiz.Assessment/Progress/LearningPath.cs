@@ -5,7 +5,6 @@ using KafkaQuiz.Content.Labs;
 namespace KafkaQuiz.Assessment.Progress;
 
 /// <summary>The course in the order of a learner's goal, and where the learner is in it.</summary>
-/// <param name="content">The course.</param>
 /// <param name="progress">The learner's, over the same content.</param>
 public sealed class LearningPath(CourseContent content, CourseProgress progress)
 {

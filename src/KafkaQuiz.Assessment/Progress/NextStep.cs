@@ -32,7 +32,6 @@ public sealed record NextStep(NextKind Kind, string Scope, LocalizedText Reason)
     /// The first step of the course in the learner's queue (docs/reference/progress.md). For a weak idea, it is the practice of its
     /// section. Null where there are no questions.
     /// </summary>
-    /// <param name="content">The course.</param>
     /// <param name="progress">The learner's, over the same content.</param>
     /// <param name="passedLabs">Ids of the labs that the learner passed.</param>
     public static NextStep? Of(CourseContent content, CourseProgress progress, IReadOnlyCollection<string> passedLabs) =>

@@ -22,7 +22,6 @@ public sealed record ObjectiveProgress(Objective Objective, int Parts, int Tried
     private readonly record struct Part(decimal Points, Fraction? Share);
 
     /// <summary>Every objective that a question or a lab task measures, in course order; an optional one only once it was tried.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="grades">The learner's grades in force, in any order.</param>
     /// <param name="tasks">What the learner's work at lab tasks earned, 0 to 1, by lab and task; a task that was never graded is not there.</param>
     public static IReadOnlyList<ObjectiveProgress> Of(

@@ -11,7 +11,6 @@ public sealed record SectionGain(SectionProgress Before, SectionProgress After)
     public bool IsNowMastered => After.Mastered && !Before.Mastered;
 
     /// <summary>Computes it for every section that the attempt was graded in, in the order of the course; one that has no questions any more is left out.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="others">What the learner had from other attempts when this one ended, in any order; of each question at least the newest grade.</param>
     /// <param name="own">The grades of this attempt.</param>
     public static IReadOnlyList<SectionGain> Of(CourseContent content, IEnumerable<GradeEntry> others, IReadOnlyCollection<GradeEntry> own)

@@ -51,7 +51,6 @@ public sealed record SheetMarks(IReadOnlyList<MarkedAnswer> Answers, IReadOnlyLi
 
 /// <summary>An answer of a sheet, graded.</summary>
 /// <param name="Answer">What was written.</param>
-/// <param name="Kind">The kind of its question.</param>
 /// <param name="Right">A right answer in the same form.</param>
 /// <param name="Agrees">Whether it earns every point.</param>
 /// <param name="Problem">Why it could not be read, or null.</param>

@@ -3,8 +3,6 @@ using KafkaQuiz.Content.Skills;
 namespace KafkaQuiz.Assessment.Skills;
 
 /// <summary>One person's level in one skill, with the work behind it. Every page, file and API derives it here.</summary>
-/// <param name="Skill">The skill.</param>
-/// <param name="Level">The level.</param>
 /// <param name="At">When that work was done; null if there is none.</param>
 /// <param name="Pass">The lab that shows it; null if none does.</param>
 public sealed record ShownSkill(Skill Skill, SkillLevel Level, DateTimeOffset? At, LabPass? Pass)
@@ -13,7 +11,6 @@ public sealed record ShownSkill(Skill Skill, SkillLevel Level, DateTimeOffset? A
     public const int MinQuestions = 3;
 
     /// <summary>The strongest evidence that has not expired decides, and among equals the newest.</summary>
-    /// <param name="skill">The skill.</param>
     /// <param name="evidence">One person's work.</param>
     /// <param name="passMark">The mean share that the skill's questions must reach, 0 to 1.</param>
     public static ShownSkill Derive(Skill skill, SkillEvidence evidence, Fraction passMark)

@@ -15,7 +15,6 @@ internal static partial class Remarks
 
     /// <summary>Whether it gives the number of something that is not asked for, as in "10.0.3.17 (파티션 2)".</summary>
     /// <param name="remark">What stands in the brackets.</param>
-    /// <param name="context">The question.</param>
     /// <param name="isAfterNumber">Then the remark could be a second guess, unless it surely names another kind of thing.</param>
     public static bool NamesRelatedThing(string remark, QuestionContext context, bool isAfterNumber)
     {

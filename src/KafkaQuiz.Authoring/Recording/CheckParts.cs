@@ -31,7 +31,6 @@ internal static class CheckParts
     public static RecordCount Records(string topic) => new(topic, null, null, null, null, Adjustable);
 
     /// <summary>That at least one record was read.</summary>
-    /// <param name="topic">The topic.</param>
     /// <param name="since">Null for at any time.</param>
     /// <param name="group">Null for any consumer.</param>
     public static GroupRead Read(string topic, Since? since, string? group = null) => new(group ?? "", topic, null, since, OneOrMore);

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Authoring.Recording;
 /// </summary>
 internal static class RetentionPauses
 {
-    /// <param name="tasks">The recorded tasks.</param>
     /// <param name="steps">The steps of each, which are changed in place.</param>
     public static void Insert(IEnumerable<RecordedPart> tasks, List<List<LabStep>> steps)
     {

@@ -17,7 +17,6 @@ internal static class SegmentPauses
     /// <summary>With several partitions, any of the last lines may be the one that closes a segment.</summary>
     private const int MaxPausedLines = 8;
 
-    /// <param name="tasks">The recorded tasks.</param>
     /// <param name="steps">The steps of each, which are changed in place.</param>
     public static void Insert(IEnumerable<RecordedPart> tasks, List<List<LabStep>> steps)
     {

@@ -15,7 +15,6 @@ public sealed record Draws(IReadOnlyList<Parameter> Parameters, IReadOnlyList<Ex
     public static Draws None { get; } = new([], []);
 
     /// <summary>The values of <paramref name="seed"/>.</summary>
-    /// <param name="seed">The seed.</param>
     /// <param name="owner">Id of what draws, so that two questions with one seed do not draw alike.</param>
     /// <exception cref="ExpressionException">An expression fails, or no draw satisfies what is required.</exception>
     public IReadOnlyDictionary<string, Value> Draw(ulong seed, string owner) => Draw(seed, OpenSeed(seed), owner);

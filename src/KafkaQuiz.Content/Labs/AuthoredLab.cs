@@ -41,7 +41,6 @@ internal sealed record AuthoredLab(YamlNode Node, Draws Draws, LocalizedText Pag
     public override ulong OpenSeed(ulong seed) => Draws.OpenSeed(seed);
 
     /// <summary>The lab of a seed, or null with faults where a variable breaks it.</summary>
-    /// <param name="seed">The seed.</param>
     /// <param name="faults">Where faults go.</param>
     /// <param name="withAttempts">Whether its attempts are read, too; else what breaks them is found by who looks at them.</param>
     public Lab? TryFor(ulong seed, FaultList faults, bool withAttempts) => TryFor(seed, seed, faults, withAttempts);

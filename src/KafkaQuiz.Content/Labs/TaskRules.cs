@@ -26,7 +26,6 @@ internal static class TaskRules
     }
 
     /// <summary>Reports answers that attempts give and the lab does not ask for.</summary>
-    /// <param name="lab">The lab.</param>
     /// <param name="attempts">Its attempts, filled in by the same draw.</param>
     /// <param name="node">Where they are written.</param>
     /// <param name="faults">Where faults go.</param>

@@ -59,7 +59,6 @@ public sealed record PlanAssignment(int? Period, PlanCategory Category)
 }
 
 /// <summary>A timed quiz that draws from several chapters.</summary>
-/// <param name="Title">Its title.</param>
 /// <param name="Chapters">The numbers of the chapters.</param>
 /// <param name="QuestionsPerChapter">How many questions it draws from each.</param>
 /// <param name="Minutes">Its time limit.</param>

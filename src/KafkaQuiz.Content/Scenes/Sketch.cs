@@ -52,7 +52,6 @@ public enum SketchRole
 }
 
 /// <summary>A record. In a goal, the value <c>?</c> stands for what is to be predicted.</summary>
-/// <param name="Offset">Its offset.</param>
 /// <param name="Key">Null for none.</param>
 /// <param name="Value">Its text.</param>
 public sealed record SketchRecord(long Offset, string? Key, string Value);

@@ -31,7 +31,6 @@ public static class BadgeReader
     /// <param name="badge">The file: JSON with a proof inside, or a JWT.</param>
     /// <param name="document">What stands at the issuer's address, <see cref="WebDid.Path"/>.</param>
     /// <param name="statusList">What stands where the badge says that revocation is told.</param>
-    /// <param name="now">The time.</param>
     public static BadgeState Check(string badge, JsonObject document, JsonObject statusList, DateTimeOffset now)
     {
         if (Read(badge.Trim(), document) is not { } credential || !IsOf(document, credential)) return BadgeState.NotGenuine;

@@ -40,7 +40,6 @@ public static class NewAnswers
     /// <summary>Appends those of the answers that are such a usual case, and ends the work.</summary>
     /// <param name="database">It locks the attempt first, so it may run by <see cref="IDurableWriter.WriteReadCommittedAsync"/>.</param>
     /// <param name="learner">Whose attempt it must be.</param>
-    /// <param name="attempt">The attempt.</param>
     /// <param name="answers">1 to <see cref="MaxCount"/>, each at another position.</param>
     /// <param name="now">The server's time.</param>
     /// <returns>Whether all were appended. If not, save them all with <see cref="AttemptWrites.SaveAsync"/>, which stores none twice.</returns>

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Data.Classes;
 
 /// <summary>Where an attempt belongs, and until when it takes answers.</summary>
 /// <param name="ClassId">The class.</param>
-/// <param name="AssignmentId">Its assignment.</param>
 /// <param name="DueAt">For this member; null: at no time.</param>
 /// <param name="ClosesAt">No answer is saved from this moment on; null: it stays open.</param>
 public sealed record AssignedPlace(Guid ClassId, Guid AssignmentId, DateTimeOffset? DueAt, DateTimeOffset? ClosesAt)

@@ -90,9 +90,7 @@ public static class AssignmentResults
 
     /// <summary>All that a member handed in for an assignment and that counts, the oldest first.</summary>
     /// <param name="database">Where.</param>
-    /// <param name="assignment">The assignment.</param>
     /// <param name="standing">The member's own times; null where there are none.</param>
-    /// <param name="memberId">The member.</param>
     public static ValueTask<List<HandedIn>> WorksAsync(IReadTransaction database, Assignment assignment, AssignmentStanding? standing, Guid memberId) =>
         assignment.Kind == AssignmentKind.Lab
             ? LabWorksAsync(database, assignment, standing, memberId, regraded: null)
@@ -155,7 +153,6 @@ public static class AssignmentResults
     /// <param name="database">Where.</param>
     /// <param name="assignment">A lab.</param>
     /// <param name="standing">The member's own times; null if they have none.</param>
-    /// <param name="member">The member.</param>
     /// <param name="regraded">For the preview of a regrade: the shares that evaluations would get, by id.</param>
     public static async ValueTask<List<HandedIn>> LabWorksAsync(
         IReadTransaction database,

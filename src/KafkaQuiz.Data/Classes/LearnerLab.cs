@@ -6,7 +6,6 @@ namespace KafkaQuiz.Data.Classes;
 /// <summary>A lab as one class has assigned it to one learner. Practical exams are not among them: nobody may help with those.</summary>
 /// <param name="Class">The class.</param>
 /// <param name="Member">The learner's enrolment.</param>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Times">Its times for this learner.</param>
 public sealed record LearnerLab(Classroom Class, ClassMember Member, Assignment Assignment, AssignmentTimes Times)
 {

@@ -23,7 +23,6 @@ internal sealed record MemberAccount(ClassMember Member, string? Name, string? E
 
     /// <summary>All members of a class, in no order.</summary>
     /// <param name="database">Where.</param>
-    /// <param name="classId">The class.</param>
     /// <param name="numberClaim">The type of the claim that holds <see cref="ProvidedNumber"/>.</param>
     public static ValueTask<List<MemberAccount>> ReadAsync(IReadTransaction database, Guid classId, string numberClaim)
     {

@@ -4,7 +4,6 @@ namespace KafkaQuiz.Data.Classes;
 
 /// <summary>An exam whose questions are still secret.</summary>
 /// <param name="Id">Its assignment.</param>
-/// <param name="ClassId">Its class.</param>
 /// <param name="IsDraft">A draft keeps its questions out of draws, but hides no key: learners must not notice it.</param>
 /// <param name="Plan">What it asks.</param>
 public sealed record PendingExam(Guid Id, Guid ClassId, bool IsDraft, QuizPlan Plan)

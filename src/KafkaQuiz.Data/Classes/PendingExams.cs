@@ -99,7 +99,6 @@ public static class PendingExams
     /// instructor or the same bank.
     /// </summary>
     /// <param name="database">Where to read.</param>
-    /// <param name="classId">The class.</param>
     /// <param name="references">The ids of the questions and the keys of the banks concerned.</param>
     /// <param name="viewer">
     /// Who would see the keys: exams that they teach are left out, and those that they can still sit are added.

@@ -7,7 +7,6 @@ using KafkaQuiz.Data.Reading;
 namespace KafkaQuiz.Data.Classes;
 
 /// <summary>A member's attempt at a practical exam.</summary>
-/// <param name="Exam">The assignment.</param>
 /// <param name="Member">Id of the member.</param>
 /// <param name="Role">Staff can try an exam too.</param>
 /// <param name="EndsAt">When the member's time is up, extra time included.</param>

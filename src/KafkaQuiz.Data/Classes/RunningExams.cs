@@ -6,7 +6,6 @@ using KafkaQuiz.Data.Writing;
 namespace KafkaQuiz.Data.Classes;
 
 /// <summary>A member's timed work on a quiz or a practical exam.</summary>
-/// <param name="Exam">The assignment.</param>
 /// <param name="Member">Id of the member.</param>
 /// <param name="Attempt">Id of the quiz attempt; null in a practical exam.</param>
 /// <param name="StartedAt">When the member's clock started.</param>

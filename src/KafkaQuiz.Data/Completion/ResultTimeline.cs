@@ -14,8 +14,6 @@ public sealed record ResultTimeline(IReadOnlyList<(DateTimeOffset At, int Result
     public int? GetResult(DateTimeOffset at) => Steps.Where(step => step.At <= at).Select(step => (int?)step.Result).LastOrDefault();
 
     /// <summary>Reads the timelines of an assignment, by member.</summary>
-    /// <param name="database">The transaction.</param>
-    /// <param name="assignment">The assignment.</param>
     /// <param name="standings">Its standings that are asked for.</param>
     /// <param name="decisions">Its grade history by member, oldest first.</param>
     public static async ValueTask<Dictionary<Guid, ResultTimeline>> ReadAsync(

@@ -19,7 +19,6 @@ public static class OutboxDeliveries
         (await database.QueryAsync("""SELECT 1 FROM "OutboxEvents" WHERE NOT "IsRouted" LIMIT 1""", _ => true)).Count > 0;
 
     /// <summary>Puts the oldest new events into the queues of the readers that take them. An event that none takes is deleted.</summary>
-    /// <param name="database">A write transaction.</param>
     /// <param name="readersOf">The names of the readers that take a type of event.</param>
     /// <param name="maxCount">How many events to route at most.</param>
     /// <returns>How many were routed.</returns>

@@ -12,7 +12,6 @@ internal static class DelayedGrading
 {
     /// <summary>The time at which an evaluation counts.</summary>
     /// <param name="database">The transaction that stores it.</param>
-    /// <param name="session">Its session.</param>
     /// <param name="assigned">The learner's assignments of the lab.</param>
     /// <param name="changedAt">When the cluster first changed after its previous snapshot.</param>
     /// <param name="takenAt">When the evidence was taken.</param>

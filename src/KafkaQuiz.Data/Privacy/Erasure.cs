@@ -83,8 +83,6 @@ public static class Erasure
     /// </summary>
     /// <param name="database">In a transaction.</param>
     /// <param name="results">Settles the results that wait for marking.</param>
-    /// <param name="classId">The class.</param>
-    /// <param name="members">Members of it.</param>
     /// <param name="haveLeft">Whether they leave by themselves.</param>
     /// <param name="now">The server's time.</param>
     /// <param name="cancellationToken">Ends the writing.</param>

@@ -5,7 +5,6 @@ namespace KafkaQuiz.Data.Regrades;
 /// <summary>An answer with its grade in force, and what of its attempt matters for grading it again.</summary>
 /// <param name="Grade">The grade in force.</param>
 /// <param name="LearnerId">Whose answer it is.</param>
-/// <param name="Kind">Of the attempt.</param>
 /// <param name="Scope">Of the attempt.</param>
 /// <param name="StartedAt">Of the attempt.</param>
 /// <param name="SubmittedAt">Null while the attempt runs: a practice may tell after each question.</param>

@@ -89,7 +89,6 @@ public static class RegradeWrites
     /// <param name="database">In the transaction that does a step.</param>
     /// <param name="run">Its id.</param>
     /// <param name="unlike">Works of these steps that cannot be graded by the new version.</param>
-    /// <param name="now">The time.</param>
     public static async ValueTask TouchAsync(IWriteTransaction database, Guid run, int unlike, DateTimeOffset now) =>
         await database.ExecuteAsync("""UPDATE "Regrades" SET "TouchedAt" = @p2, "Unlike" = "Unlike" + @p3 WHERE "Id" = @p1""", run, now, unlike);
 

@@ -60,8 +60,6 @@ public static class WorkLogRows
             read.SessionId, read.Number, step.Content, step.Picture, read.Content) == 1;
 
     /// <summary>Adds a step or overwrites it.</summary>
-    /// <param name="database">The transaction.</param>
-    /// <param name="step">The step.</param>
     /// <param name="keepsPicture">A step that is there already keeps its picture.</param>
     public static ValueTask SaveAsync(IWriteTransaction database, WorkLogStep step, bool keepsPicture)
     {

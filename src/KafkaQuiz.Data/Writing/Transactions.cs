@@ -11,7 +11,6 @@ public static class Transactions
     /// Runs <paramref name="work"/> in one transaction in which nobody else changes what it reads (serializable, on every engine), and commits it. Within such work it is a part
     /// of that transaction, which commits it.
     /// </summary>
-    /// <param name="database">Its context.</param>
     /// <param name="work">
     /// It may run again, if another transaction got in its way or the server was away for a moment; so it adds and changes rows that it
     /// makes or reads itself, and what it does beside the database comes after.

@@ -20,7 +20,6 @@ public enum ExportFormat
 }
 
 /// <summary>What to export, and how.</summary>
-/// <param name="Format">The format.</param>
 /// <param name="Title">The name of the category or quiz in the other system.</param>
 /// <param name="Language">The language of the texts; YAML keeps all.</param>
 public sealed record ExportOptions(ExportFormat Format, string Title, Language Language)

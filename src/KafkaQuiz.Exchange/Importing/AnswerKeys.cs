@@ -42,7 +42,6 @@ internal static partial class AnswerKeys
         builder.Tree["choices"] = Choices(builder, answers, answer => answer.IsRight);
     }
 
-    /// <param name="builder">The question.</param>
     /// <param name="answers">Those with a percentage above 0 are right.</param>
     /// <param name="allOrNothing">Whether only the exact set earns points; otherwise the percentages add up.</param>
     public static void MultipleChoice(this QuestionBuilder builder, IReadOnlyList<WeightedAnswer> answers, bool allOrNothing)
@@ -72,7 +71,6 @@ internal static partial class AnswerKeys
             builder.Tree["why"] = why;
     }
 
-    /// <param name="builder">The question.</param>
     /// <param name="answers">Right answers, and wrong ones that have credit or feedback.</param>
     /// <param name="caseMatters">Whether upper and lower case differ.</param>
     /// <param name="wildcards">Whether <c>*</c> stands for any text, as in Moodle.</param>

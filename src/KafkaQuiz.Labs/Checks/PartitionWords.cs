@@ -21,7 +21,6 @@ internal static class PartitionWords
 
     /// <summary>What the property is; nothing without values.</summary>
     /// <param name="property">Its name.</param>
-    /// <param name="topic">The topic.</param>
     /// <param name="values">By partition. Only the first few are listed, so the wrong ones should come first.</param>
     /// <param name="isWholeTopic">Whether these are all partitions of the topic.</param>
     /// <param name="since">From when on the values are counted.</param>

@@ -161,7 +161,6 @@ internal static class Words
     }
 
     /// <summary>A condition on a text as a Korean and an English phrase.</summary>
-    /// <param name="condition">The condition.</param>
     /// <param name="required">What stands for a required value while it is hidden.</param>
     public static Phrase Condition(TextCondition condition, Phrase? required = null)
     {

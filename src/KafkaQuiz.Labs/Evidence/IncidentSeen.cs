@@ -46,7 +46,6 @@ public sealed record IncidentSeen(
 }
 
 /// <summary>The history of a symptom.</summary>
-/// <param name="Kind">The symptom.</param>
 /// <param name="Ago">Cluster time since it was last seen.</param>
 /// <param name="Recurrences">How often it has come back since the ticket.</param>
 /// <param name="ExpiredEvents">The events that retention has deleted unprocessed since the ticket.</param>

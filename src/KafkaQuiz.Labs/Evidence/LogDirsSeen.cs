@@ -12,8 +12,6 @@ public sealed record LogDirsSeen(IReadOnlyList<LogDirSeen> Dirs);
 public sealed record LogDirSeen(string Path, string? Error, IReadOnlyList<ReplicaSeen> Replicas, long? TotalBytes = null, long? UsableBytes = null);
 
 /// <summary>A replica in a log directory.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Partition">The partition.</param>
 /// <param name="Size">Bytes of its segments.</param>
 /// <param name="Lag">Records behind the high watermark, or, of a future replica, behind the present one.</param>
 /// <param name="Future">True where it is being moved into this directory.</param>

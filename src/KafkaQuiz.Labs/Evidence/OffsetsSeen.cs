@@ -26,6 +26,5 @@ public sealed record PartitionOffsets(int Partition, long Earliest, long End)
 
 /// <summary>The offset of a time in a partition.</summary>
 /// <param name="Time">Milliseconds since 1970 UTC.</param>
-/// <param name="Partition">The partition.</param>
 /// <param name="Offset">Of the first record not older than it; null where all are older.</param>
 public sealed record TimeOffset(long Time, int Partition, long? Offset);

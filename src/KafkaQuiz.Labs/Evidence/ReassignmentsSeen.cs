@@ -4,8 +4,6 @@ namespace KafkaQuiz.Labs.Evidence;
 public sealed record ReassignmentsSeen(IReadOnlyList<ReassignmentSeen> Partitions);
 
 /// <summary>A reassignment.</summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Partition">The partition.</param>
 /// <param name="Replicas">Old and new.</param>
 /// <param name="Adding">Brokers that are added.</param>
 /// <param name="Removing">Brokers that are removed.</param>

@@ -5,7 +5,6 @@ public sealed record TransactionsSeen(IReadOnlyList<TransactionSeen> Transaction
 
 /// <summary>A transactional id.</summary>
 /// <param name="Id">As the producer named it.</param>
-/// <param name="ProducerId">Of its producer.</param>
 /// <param name="State">Kafka's name: <c>Ongoing</c>, <c>CompleteCommit</c>, …</param>
 public sealed record TransactionSeen(string Id, long ProducerId, string State)
 {
@@ -23,9 +22,6 @@ public sealed record TransactionSeen(string Id, long ProducerId, string State)
 public sealed record ProducersSeen(IReadOnlyList<ProducerSeen> Producers);
 
 /// <summary>A producer in a partition.</summary>
-/// <param name="Partition">The partition.</param>
-/// <param name="ProducerId">Its id.</param>
-/// <param name="Epoch">Its epoch.</param>
 /// <param name="LastSequence">Of its last record; -1 for none.</param>
 /// <param name="LastTimestamp">Milliseconds since 1970 UTC; -1 for none.</param>
 /// <param name="OpenSince">First offset of its open transaction; null where none is open.</param>

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Labs.Programs;
 /// <param name="Context">Events that the sentence refers to, but that do not name the order.</param>
 internal sealed record MissingResult(LocalizedText Cause, LocalizedText? Hint, params RunEvent?[] Context)
 {
-    /// <param name="history">The run.</param>
     /// <param name="record">The record without a result.</param>
     /// <param name="commit">The commit that covered it; null for the end of the run.</param>
     public static MissingResult Diagnose(RunHistory history, InputRecord record, RunEvent? commit)

@@ -276,7 +276,6 @@ internal static class ProgramHints
         + "Dead-letter only the records that cannot be parsed, and retry failed writes.");
 
     /// <summary>The hint for the causes that a run has not ruled out. Several become a list of ideas and a list of their fixes.</summary>
-    /// <param name="history">The run.</param>
     /// <param name="observed">What the run showed, in one paragraph.</param>
     /// <param name="causes">Hints of this class, the likeliest first.</param>
     public static LocalizedText OneOf(RunHistory history, LocalizedText observed, IReadOnlyList<LocalizedText> causes)

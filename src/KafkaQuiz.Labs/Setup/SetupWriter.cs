@@ -139,7 +139,6 @@ internal sealed class SetupWriter(BrokerLinks links, TimeProvider clock, Cancell
     }
 
     /// <summary>Commits offsets for a group without members.</summary>
-    /// <param name="step">The offsets.</param>
     /// <param name="keepsExisting">Whether an offset that was committed before this setup began stays as it is.</param>
     /// <exception cref="SetupRefusedException">The cluster does not want it.</exception>
     /// <exception cref="NotGradableException">The cluster cannot be reached.</exception>

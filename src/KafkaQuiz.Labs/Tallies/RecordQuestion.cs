@@ -8,7 +8,6 @@ namespace KafkaQuiz.Labs.Tallies;
 /// What a check asks of a topic's records. Records are counted as they are read and not kept, so that a topic of a million records costs a few
 /// numbers. A question is known by its text: the same question of two checks, or of two versions of a lab, is counted once.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for all.</param>
 /// <param name="Since">Only records written since then, or null for all.</param>
 internal closed record RecordQuestion(string Topic, int? Partition, Since? Since)

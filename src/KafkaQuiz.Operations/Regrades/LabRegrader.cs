@@ -38,7 +38,6 @@ public sealed class LabRegrader(KafkaQuizDbContext database, LabDefinition? lab,
         new(database, Archived(await database.Set<LabVersion>().AsNoTracking().SingleAsync(version => version.Hash == run.ContentHash, cancel)), outbox);
 
     /// <summary>Every evaluation that is judged differently, by time, and how many there are in all.</summary>
-    /// <param name="labId">Of this lab.</param>
     /// <param name="classId">Only what counts for an assignment of this class; null for all.</param>
     /// <param name="cancel">Ends the reading.</param>
     public async Task<(IReadOnlyList<RegradedEvaluation> Changed, int All)> FindAsync(string labId, Guid? classId, CancellationToken cancel)

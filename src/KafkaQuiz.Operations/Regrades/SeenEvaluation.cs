@@ -8,7 +8,6 @@ using KafkaQuiz.Labs.Verdicts;
 namespace KafkaQuiz.Operations.Regrades;
 
 /// <summary>An evaluation with what grading it again takes.</summary>
-/// <param name="Look">The evaluation.</param>
 /// <param name="Seed">Of its session.</param>
 /// <param name="LearnerId">Whose it is.</param>
 /// <param name="StartedAt">When its session began.</param>

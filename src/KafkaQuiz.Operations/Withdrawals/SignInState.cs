@@ -8,7 +8,6 @@ namespace KafkaQuiz.Operations.Withdrawals;
 
 /// <summary>An account with all its ways to sign in.</summary>
 /// <param name="User">Holds the address, the password and the consent.</param>
-/// <param name="Passkeys">Its passkeys.</param>
 /// <param name="Logins">Its links to single sign-on and to an LMS.</param>
 /// <param name="Claims">What the sign-in provider said about it.</param>
 /// <param name="Secrets">The authenticator key, recovery codes and one-time codes.</param>

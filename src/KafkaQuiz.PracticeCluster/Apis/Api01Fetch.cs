@@ -113,7 +113,6 @@ internal static class Api01Fetch
             topic.Partitions = [.. topic.Partitions.GroupBy(p => p.Partition).Select(g => g.Last())];
     }
 
-    /// <param name="context">Of the request.</param>
     /// <param name="request">What to read.</param>
     /// <param name="given">What the answer holds.</param>
     /// <param name="bytes">Record bytes read.</param>

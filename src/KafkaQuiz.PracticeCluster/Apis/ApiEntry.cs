@@ -5,7 +5,6 @@ using KafkaQuiz.Protocol.Acls;
 namespace KafkaQuiz.Practice.Apis;
 
 /// <summary>One row of the <see cref="ApiTable"/>.</summary>
-/// <param name="Key">The API.</param>
 /// <param name="Min">Lowest version served.</param>
 /// <param name="Max">Highest version served and advertised.</param>
 /// <param name="Handle">Runs on the cluster's loop; null sends no response.</param>

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Practice.Apis;
 internal static class BatchRule
 {
     /// <summary>What is wrong with a batch.</summary>
-    /// <param name="Code">The error.</param>
     /// <param name="Message">Null where Kafka gives none.</param>
     /// <param name="Records">The records that are at fault, when single ones are.</param>
     internal sealed record Found(ErrorCode Code, string? Message, List<ProduceResponse.BatchIndexAndErrorMessage> Records);

@@ -49,7 +49,6 @@ internal sealed class ClusterConfigs(ClusterState cluster)
     }
 
     /// <summary>A broker config's values under all of its names, the one in force first: its synonyms in Kafka's terms.</summary>
-    /// <param name="name">Its name.</param>
     /// <param name="broker">Node id, a controller's too; null looks at what is cluster-wide, with the active controller's static configs.</param>
     public List<ConfigValue> OfBroker(string name, int? broker)
     {
@@ -59,19 +58,15 @@ internal sealed class ClusterConfigs(ClusterState cluster)
     }
 
     /// <summary>A broker config's value in force; null when it has none.</summary>
-    /// <param name="name">Its name.</param>
     /// <param name="broker">Null looks at cluster-wide values only.</param>
     public string? BrokerValue(string name, int? broker) => InForce(name, Layers(broker, null, Nothing));
 
     /// <summary>A broker config's value as it would be with other dynamic configs.</summary>
-    /// <param name="name">Its name.</param>
-    /// <param name="broker">The broker.</param>
     /// <param name="forAll">The configs take the place of the cluster-wide default, else of the broker's own.</param>
     /// <param name="configs">The dynamic configs.</param>
     public string? BrokerValue(string name, int broker, bool forAll, IReadOnlyDictionary<string, string> configs) => InForce(name, Layers(broker, forAll, configs));
 
     /// <summary>A topic config's values, the one in force first. The value shown is not always the first: see <see cref="TopicValue"/>.</summary>
-    /// <param name="definition">The config.</param>
     /// <param name="overrides">What is set on the topic.</param>
     /// <param name="broker">Whose configs stand behind the topic's: each broker goes by its own. Null looks at cluster-wide values only.</param>
     public List<ConfigValue> OfTopic(ConfigDefinition definition, IReadOnlyDictionary<string, string> overrides, int? broker = null)
@@ -111,7 +106,6 @@ internal sealed class ClusterConfigs(ClusterState cluster)
     public long GroupNumber(string name, string group) => Integer(GroupValue(ConfigCatalog.Group[name], Groups.GetValueOrDefault(group) ?? Nothing));
 
     /// <summary>A group config's value in force.</summary>
-    /// <param name="definition">The config.</param>
     /// <param name="configs">What is set on the group.</param>
     public string GroupValue(ConfigDefinition definition, IReadOnlyDictionary<string, string> configs) =>
         configs.TryGetValue(definition.Name, out var own) ? ConfigText.Canonical(definition.Type, own)

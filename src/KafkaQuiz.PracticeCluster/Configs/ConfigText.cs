@@ -6,7 +6,6 @@ namespace KafkaQuiz.Practice.Configs;
 internal static class ConfigText
 {
     /// <summary>A value as Kafka shows it once parsed: "TRUE" is "true", "a, b" is "a,b", "1" is "1.0" for a double.</summary>
-    /// <param name="type">Its type.</param>
     /// <param name="value">Valid for the type.</param>
     public static string Canonical(ConfigType type, string value) => type switch
     {

@@ -25,7 +25,6 @@ internal static class Coordinators
         cluster.Topics.TryGet(OffsetsTopic, out var topic) ? PartitionOf(topic, group) : null;
 
     /// <summary>Whether this broker coordinates the group: NONE, NOT_COORDINATOR, COORDINATOR_NOT_AVAILABLE when it is cut off or, where no group may have the empty id, INVALID_GROUP_ID.</summary>
-    /// <param name="context">Of the request.</param>
     /// <param name="group">Its id.</param>
     /// <param name="mayBeEmpty">Offsets could once be committed without a group id, so these may still be read, committed and deleted.</param>
     public static ErrorCode Check(Apis.RequestContext context, string group, bool mayBeEmpty = false) =>

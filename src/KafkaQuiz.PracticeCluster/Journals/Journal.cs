@@ -77,10 +77,7 @@ internal sealed class Journal(VirtualTime time)
     }
 
     /// <summary>Records were sent to a client.</summary>
-    /// <param name="context">Of the request.</param>
     /// <param name="groups">That it reads for; see <see cref="ReadersOf"/>.</param>
-    /// <param name="topic">The topic.</param>
-    /// <param name="partition">The partition.</param>
     /// <param name="from">The first offset.</param>
     /// <param name="to">The offset after the last.</param>
     /// <param name="readCommitted">The isolation level.</param>

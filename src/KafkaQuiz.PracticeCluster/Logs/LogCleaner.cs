@@ -147,5 +147,4 @@ internal sealed class LogCleaner(Topics.TopicSettings settings, IReadOnlyDiction
 
 /// <summary>The last that an active producer has written in a partition (LastRecord.java).</summary>
 /// <param name="DataOffset">Last offset of its last batch of records; null when it has only ended transactions in its epoch.</param>
-/// <param name="Epoch">Its epoch.</param>
 internal sealed record LastRecord(long? DataOffset, short Epoch);

@@ -12,7 +12,6 @@ internal static class AddPartitions
     /// <param name="cluster">All.</param>
     /// <param name="broker">Which was asked.</param>
     /// <param name="id">Transactional id.</param>
-    /// <param name="producerId">Of the producer.</param>
     /// <param name="epoch">Of the producer.</param>
     /// <param name="partitions">To be added.</param>
     /// <param name="version">Transaction version of the client: 0, or 2 when its produce requests add partitions.</param>

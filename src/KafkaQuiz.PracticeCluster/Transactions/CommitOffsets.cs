@@ -13,7 +13,6 @@ internal static class CommitOffsets
     /// <summary>Version of OffsetCommitValue that Kafka 4.3 writes.</summary>
     private const short ValueVersion = 4;
 
-    /// <param name="context">Of the request.</param>
     /// <param name="request">By whom and for which group.</param>
     /// <param name="commits">Checked: the partitions exist.</param>
     public static async Task<ErrorCode> RunAsync(

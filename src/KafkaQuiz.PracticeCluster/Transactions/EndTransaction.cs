@@ -13,7 +13,6 @@ internal static class EndTransaction
     /// <param name="cluster">All.</param>
     /// <param name="owner">Loaded, of the transactional id.</param>
     /// <param name="id">Transactional id.</param>
-    /// <param name="producerId">Of the producer.</param>
     /// <param name="epoch">Of the producer; to fence it, the next one.</param>
     /// <param name="commit">Or abort.</param>
     /// <param name="version">Transaction version of the client: 2 bumps the epoch.</param>

@@ -38,7 +38,6 @@ internal sealed class TransactionCoordinator
     /// <summary>What a broker coordinates a transactional id by.</summary>
     /// <param name="broker">Which was asked.</param>
     /// <param name="id">The transactional id.</param>
-    /// <param name="owner">Its partition.</param>
     /// <returns>False for NOT_COORDINATOR.</returns>
     public bool TryFind(int broker, string id, [NotNullWhen(true)] out CoordinatedPartition? owner)
     {

@@ -26,7 +26,6 @@ internal static class TransactionVerification
 {
     /// <param name="cluster">All.</param>
     /// <param name="id">Transactional id.</param>
-    /// <param name="producerId">Of the producer.</param>
     /// <param name="epoch">Of the producer.</param>
     /// <param name="partitions">Where it wants to write.</param>
     /// <param name="support">By the version of its request.</param>

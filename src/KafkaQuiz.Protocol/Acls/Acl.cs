@@ -1,7 +1,6 @@
 namespace KafkaQuiz.Protocol.Acls;
 
 /// <summary>An access control entry (StandardAcl.java).</summary>
-/// <param name="Type">Of the resource.</param>
 /// <param name="Name">Of the resource, or how its name begins.</param>
 /// <param name="Pattern">Literal or Prefixed.</param>
 /// <param name="Principal">"User:name"; "User:*" is everybody.</param>

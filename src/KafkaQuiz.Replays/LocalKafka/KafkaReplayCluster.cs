@@ -8,7 +8,6 @@ namespace KafkaQuiz.Replays.LocalKafka;
 /// settings of brokers are gone; a cluster that does not come back, as when another program took a port of a node that was down, is given up.
 /// </summary>
 /// <param name="home">The distribution.</param>
-/// <param name="cluster">The cluster.</param>
 /// <param name="giveUp">Ends it: the next attempt gets another.</param>
 internal sealed class KafkaReplayCluster(KafkaHome home, LocalCluster cluster, Func<Task> giveUp) : GivenReplayCluster(cluster.BootstrapServers, home)
 {

@@ -32,7 +32,6 @@ public sealed class LabReplay(IReplayHost host)
     private bool IsPractice => host is Practice.PracticeReplayHost;
 
     /// <summary>Replays one lab.</summary>
-    /// <param name="definition">The lab.</param>
     /// <param name="firstSeed">Seed of the solution; the other attempts take the next ones.</param>
     /// <param name="cancel">Ends it.</param>
     public Task<ReplayResult> RunAsync(LabDefinition definition, ulong firstSeed, CancellationToken cancel) => RunAsync(definition, firstSeed, _ => true, cancel);
@@ -111,7 +110,6 @@ public sealed class LabReplay(IReplayHost host)
     }
 
     /// <summary>Plays the starter of every other programming lab in this one. None may pass. Empty for a lab of another kind.</summary>
-    /// <param name="definition">The lab.</param>
     /// <param name="course">The labs whose starters a learner can get.</param>
     /// <param name="seed">Of the attempts.</param>
     /// <param name="cancel">Ends it.</param>

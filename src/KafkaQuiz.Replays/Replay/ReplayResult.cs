@@ -61,7 +61,6 @@ public sealed record RightResult(string Name, bool Accepted, LabVerdict? Verdict
 /// <param name="Name">Of the attempt.</param>
 /// <param name="Rejected">True where the lab was graded, and every task that must not be done was not.</param>
 /// <param name="Task">The first task that was not done; null where all were.</param>
-/// <param name="Verdict">The verdict.</param>
 public sealed record WrongResult(string Name, bool Rejected, string? Task, LabVerdict Verdict)
 {
     /// <summary>The range that the lab states. Null on real clusters, where credit that needs the journal cannot be earned.</summary>

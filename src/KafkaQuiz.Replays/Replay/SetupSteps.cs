@@ -9,7 +9,6 @@ namespace KafkaQuiz.Replays.Replay;
 internal static class SetupSteps
 {
     /// <param name="connect">Gives the client; a new one where it is told that this is another try.</param>
-    /// <param name="step">The topic.</param>
     /// <param name="cancel">Ends it.</param>
     public static async Task CreateAsync(Func<bool, Task<IAdminClient>> connect, CreateTopic step, CancellationToken cancel)
     {

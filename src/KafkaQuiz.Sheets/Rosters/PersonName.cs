@@ -36,8 +36,6 @@ internal static partial class PersonName
     /// <summary>Takes apart a name and a student number in one cell.</summary>
     /// <param name="text">The cell.</param>
     /// <param name="isBoth">Whether the column's title says that both stand there. Then they need no brackets.</param>
-    /// <param name="name">The name.</param>
-    /// <param name="number">The number.</param>
     public static bool TrySplit(string text, bool isBoth, out string name, out string number)
     {
         var match = InBrackets().Match(text);

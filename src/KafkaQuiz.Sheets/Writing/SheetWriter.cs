@@ -13,7 +13,6 @@ public static class SheetWriter
 
     /// <summary>Writes a CSV file: UTF-8 with a mark, by which Excel knows it, commas, and every text in quotes.</summary>
     /// <param name="file">Where to. It stays open.</param>
-    /// <param name="table">The table.</param>
     /// <param name="zone">The zone of all times.</param>
     /// <param name="cancellationToken">Ends the writing.</param>
     public static async Task WriteCsvAsync(Stream file, SheetTable table, TimeZoneInfo zone, CancellationToken cancellationToken = default)

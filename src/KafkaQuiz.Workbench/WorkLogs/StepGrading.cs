@@ -6,7 +6,6 @@ namespace KafkaQuiz.Workbench.WorkLogs;
 
 /// <summary>One grading, as a log takes it.</summary>
 /// <param name="Lab">The graded lab.</param>
-/// <param name="Verdict">The verdict.</param>
 /// <param name="Evidence">What was graded, with the learner's answers.</param>
 /// <param name="Revision">Of the session's row when it was read for the grading.</param>
 internal sealed record StepGrading(Lab Lab, LabVerdict Verdict, ClusterEvidence Evidence, int Revision)

@@ -12,7 +12,6 @@ namespace KafkaQuiz.Assessment.Progress.Queue;
 /// </summary>
 internal static class CourseOrder
 {
-    /// <param name="content">The course.</param>
     /// <param name="progress">The learner's, over the same content.</param>
     /// <param name="passedLabs">Ids of the labs that the learner passed.</param>
     /// <param name="allowsDetour">Whether a chapter that was begun ahead of its turn is finished before the earlier ones.</param>

@@ -22,7 +22,6 @@ internal static class WeakSpots
     /// The practice of a weak idea: a few of its questions, then one for each other weak idea of its section. Putting the weakest right
     /// usually makes the section known, and the others would then never be asked again.
     /// </summary>
-    /// <param name="content">The course.</param>
     /// <param name="idea">What to practise.</param>
     /// <param name="grades">The learner's.</param>
     /// <param name="withheld">Ids of the questions that may not be asked now.</param>

@@ -22,7 +22,6 @@ internal enum Noun
 }
 
 /// <summary>A number that a Korean or English text states, in digits or in a word.</summary>
-/// <param name="Value">Its value.</param>
 /// <param name="Noun">What it counts.</param>
 /// <param name="IsMinimum">Whether the text allows more, as "at least" does.</param>
 internal sealed partial record StatedNumber(long Value, Noun Noun, bool IsMinimum)

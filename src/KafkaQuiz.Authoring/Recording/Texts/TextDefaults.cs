@@ -31,7 +31,6 @@ internal static class TextDefaults
 
     /// <param name="total">The row that counts a topic's records, including older ones.</param>
     /// <param name="change">The task.</param>
-    /// <param name="topic">The topic.</param>
     public static ProposedCheck ForRecords(ProposedCheck total, StateChange change, TopicView topic)
     {
         if (!change.HasText) return total;

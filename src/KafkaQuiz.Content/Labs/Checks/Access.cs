@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>access: { user, topic, may, may-not }</c>: what the authorizer decides for a user, whichever ACLs lead to it.</summary>
 /// <param name="User">Without <c>User:</c>. <c>*</c> stands for one whom no ACL names.</param>
-/// <param name="Type">Of the resource.</param>
 /// <param name="Name">Of the resource. <c>*</c> stands for one that no ACL names.</param>
 /// <param name="May">The operations that must be allowed.</param>
 /// <param name="MayNot">The operations that must be denied.</param>

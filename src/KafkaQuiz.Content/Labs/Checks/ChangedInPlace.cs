@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>changed-in-place: { topic, what }</c>: recreating the topic did not stand in for a change. Either it was never deleted, or the
 /// present one was changed after its creation. Unlike <see cref="SameTopic"/>, this lets learners start over with a topic of their own.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="What"><c>partitions</c>, <c>configs</c> or <c>reassigned</c>.</param>
 /// <param name="IfKnown"><see cref="JournalCheck.IfKnown"/>.</param>
 public sealed record ChangedInPlace(string Topic, string What, bool IfKnown = false) : JournalCheck(IfKnown)

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>commit-after: { group, topic, results, first }</c>: the group's last commit on the topic came after the last record of the topic <c>results</c>, or in a transaction with it: work was
 /// done first and committed then. Only a practice cluster's journal tells.
 /// </summary>
-/// <param name="Group">The group.</param>
 /// <param name="Topic">What it reads.</param>
 /// <param name="Results">What it writes.</param>
 /// <param name="IfKnown"><see cref="JournalCheck.IfKnown"/>.</param>

@@ -7,8 +7,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// left out, is a place in the log: <c>end</c>, <c>earliest</c>, or a time in milliseconds since 1970: the first record not older than
 /// it, or the end where all are older, as <c>kafka-consumer-groups --to-datetime</c> takes it.
 /// </summary>
-/// <param name="Group">The group.</param>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for every one.</param>
 /// <param name="At">Which end of the log; <see cref="LogPlace.Time"/> with <paramref name="Time"/>.</param>
 /// <param name="Time">Milliseconds since 1970 UTC.</param>

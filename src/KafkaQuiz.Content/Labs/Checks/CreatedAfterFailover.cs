@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>created-after-failover: { topic }</c>: a node went down, a new active controller was elected, and the topic was created before that
 /// node returned. Only a practice cluster's journal can tell.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="IfKnown"><see cref="JournalCheck.IfKnown"/>.</param>
 public sealed record CreatedAfterFailover(string Topic, bool IfKnown = false) : JournalCheck(IfKnown)
 {

@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Shapes;
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>created-explicitly: { topic }</c>: the topic exists, and was not auto-created for a producer or consumer.</summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="IfKnown"><see cref="JournalCheck.IfKnown"/>.</param>
 public sealed record CreatedExplicitly(string Topic, bool IfKnown = false) : JournalCheck(IfKnown)
 {

@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Shapes;
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>group-coordinator: { group, broker, same-as-start }</c>: the broker that coordinates the group.</summary>
-/// <param name="Group">The group.</param>
 /// <param name="Broker">Id of the broker that it must be, or null for any.</param>
 /// <param name="SameAsStart">Whether it is the one of the lab's start, or null for either.</param>
 public sealed record GroupCoordinator(string Group, int? Broker, bool? SameAsStart) : Check

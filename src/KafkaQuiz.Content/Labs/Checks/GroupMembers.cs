@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>group-members: { group, idle, client-id, instance-id, host, since, equals }</c>: number of members that all conditions fit; with
 /// <c>idle: true</c> only those without a partition, with <c>idle: false</c> only those with one.
 /// </summary>
-/// <param name="Group">The group.</param>
 /// <param name="Idle">Whether they own nothing, or null for either.</param>
 /// <param name="ClientId"><c>client.id</c>, or null for any.</param>
 /// <param name="InstanceId"><c>group.instance.id</c>, or null for any; a member without one has none that fits.</param>

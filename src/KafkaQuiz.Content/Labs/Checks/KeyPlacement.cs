@@ -5,7 +5,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <summary>
 /// <c>key-placement: { topic, since-start, keys, partitions, null-keys, repeated }</c>: the records of each key lie in one partition.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Since">Only records written since then, or null for all.</param>
 /// <param name="Keys">At least so many different keys. Default 2.</param>
 /// <param name="Partitions">At least so many partitions are used. Default 1.</param>

@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Shapes;
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>partition-leader: { topic, partition, exists, broker, same-as-start }</c>: the leader of the partition, or of every partition where it is left out.</summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for every one.</param>
 /// <param name="Exists">Whether there is a leader, or null for either.</param>
 /// <param name="Broker">Id of the broker that it must be, or null for any.</param>

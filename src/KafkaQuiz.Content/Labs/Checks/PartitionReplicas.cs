@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Shapes;
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>partition-replicas: { topic, partition, brokers, ordered }</c>: the replicas are on exactly these brokers.</summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for each.</param>
 /// <param name="Brokers">Their ids.</param>
 /// <param name="IsOrdered">Whether the order counts, and hence the preferred leader.</param>

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>record-batches: { topic, partition, since-start, codec, producer-id, sequences, transactional, timestamp-type, records-per-batch, at-least }</c>:
 /// what the headers of the batches say, as their producer made them (KIP-98). There must be such batches, and every one must fit. Transaction markers do not count.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for all.</param>
 /// <param name="Since">Only batches written since then, or null for all.</param>
 /// <param name="Codecs">Any of <c>none</c>, <c>gzip</c>, <c>snappy</c>, <c>lz4</c>, <c>zstd</c>; empty for any.</param>

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>records-sent: { topic, partition, since-start, acks, key, value, recompressed, refused, at-least }</c>: records that producers sent with such <c>acks</c> and the topic took, of any key and value or of those;
 /// with <c>refused</c> how often it refused some, whatever the error or with that one. Only a practice cluster's journal tells.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for all.</param>
 /// <param name="Since">Only what was sent since then, or null for all.</param>
 /// <param name="Acks">0, 1 or -1 for all; null for any.</param>

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>topic-inherited: { topic }</c>: the request that created the topic gave neither a partition count nor a replication factor.
 /// Only a practice cluster's journal can tell.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="IfKnown"><see cref="JournalCheck.IfKnown"/>.</param>
 public sealed record TopicInherited(string Topic, bool IfKnown = false) : JournalCheck(IfKnown)
 {

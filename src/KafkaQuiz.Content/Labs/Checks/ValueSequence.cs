@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Checks;
 /// <c>value-sequence: { topic, partition, since-start, pattern, from, to, copies }</c>: the values hold every number from <c>from</c> to
 /// <c>to</c>: none was lost, and with <c>copies: one</c> none was written twice. Values that do not fit the pattern do not count.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition, or null for all.</param>
 /// <param name="Since">Only records written since then, or null for all.</param>
 /// <param name="Pattern">The value, with <c>#</c> where the number stands: <c>order-#</c>. Default <c>#</c>.</param>

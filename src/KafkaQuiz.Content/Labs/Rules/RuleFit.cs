@@ -6,7 +6,6 @@ namespace KafkaQuiz.Content.Labs.Rules;
 
 /// <summary>How far one rule holds in a lab.</summary>
 /// <param name="Number">Among the company's rules, from 1.</param>
-/// <param name="Kind">The rule.</param>
 /// <param name="IsChecked">False if the lab cannot meet it.</param>
 /// <param name="Reason">Why it is not checked, or not on all topics; null if it holds everywhere.</param>
 public sealed record FittedRule(int Number, RuleKind Kind, bool IsChecked, LocalizedText? Reason)

@@ -4,7 +4,6 @@ namespace KafkaQuiz.Content.Labs.Steps;
 
 /// <summary><c>commit: { group, topic, partition, offset }</c>: an application commits an offset without having read anything.</summary>
 /// <param name="Group">The group; it must have no members.</param>
-/// <param name="Topic">The topic.</param>
 /// <param name="Partition">The partition. Default 0.</param>
 /// <param name="Offset">What is committed.</param>
 public sealed record CommitOffset(string Group, string Topic, int Partition, long Offset) : LabStep

@@ -23,8 +23,6 @@ public enum CommitMode
 /// <c>consume: { topic, group, records, commit, from, partitions, metadata, config }</c>: a member of the group reads from the committed
 /// offset, or from the start, and leaves. One partition's records are read in order; of several partitions the order is the broker's.
 /// </summary>
-/// <param name="Topic">The topic.</param>
-/// <param name="Group">The group.</param>
 /// <param name="Records">How many to read, or null for all there are.</param>
 /// <param name="Commit">Default <c>manual</c>.</param>
 public sealed record Consume(string Topic, string Group, int? Records, CommitMode Commit) : LabStep

@@ -27,7 +27,6 @@ public enum CopyCommit
 /// </summary>
 /// <param name="From">The topic that is read.</param>
 /// <param name="To">The topic that is written.</param>
-/// <param name="Group">The group.</param>
 /// <param name="Records">How many, or null for all there are.</param>
 /// <param name="Commit">Default <c>after</c>.</param>
 /// <param name="Config">Further settings of the producer, as librdkafka names them.</param>

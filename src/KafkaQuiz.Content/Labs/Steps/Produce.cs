@@ -8,7 +8,6 @@ namespace KafkaQuiz.Content.Labs.Steps;
 /// <c>produce: { topic, records, partition, key, value, mark, special, pieces, sum, time, every, transaction, refused, config }</c>: writes records numbered from 0. What each record is like
 /// <see cref="ProducedRecords"/> says.
 /// </summary>
-/// <param name="Topic">The topic.</param>
 /// <param name="Records">How many, 1 to 1,000,000.</param>
 /// <param name="Partition">The partition, or null for the partitioner's choice.</param>
 /// <param name="Key">Template of the key, or null for none.</param>

@@ -10,7 +10,6 @@ internal readonly record struct GrantUndo(int KeptMinutes, bool EndsAttempt)
 {
     public static readonly TimeSpan Notice = TimeSpan.FromMinutes(2);
 
-    /// <param name="exam">The assignment.</param>
     /// <param name="standing">The member's, still with the grant.</param>
     /// <param name="grant">One of their grants.</param>
     /// <param name="attempt">Their attempt in progress, or else the last one; null if there is none.</param>

@@ -22,7 +22,6 @@ public enum ResultCause
 }
 
 /// <summary>A member's result as it is now.</summary>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Member">The member, who may have no account yet.</param>
 /// <param name="Standing">The result after the change.</param>
 /// <param name="Cause">Why it changed.</param>

@@ -388,8 +388,6 @@ public sealed class ResultWriter(IEnumerable<IResultListener> listeners)
 
     /// <summary>Counts the work, stores what it earns, and notifies if the result differs from the one before.</summary>
     /// <param name="database">The caller's transaction.</param>
-    /// <param name="assignment">The assignment.</param>
-    /// <param name="member">The member.</param>
     /// <param name="before">The standing that listeners know; null to notify in any case.</param>
     /// <param name="stored">The standing as the database has it now.</param>
     /// <param name="cause">Why it is counted.</param>

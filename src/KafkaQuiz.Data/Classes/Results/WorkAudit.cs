@@ -60,7 +60,6 @@ public sealed class WorkAudit
     }
 
     /// <param name="database">Where to read.</param>
-    /// <param name="classroom">The class.</param>
     /// <param name="assignments">Published ones. Work for another section is found only if that section's assignment is among them.</param>
     public static async ValueTask<WorkAudit> ReadAsync(
         IReadTransaction database, Classroom classroom, IReadOnlyList<Assignment> assignments)

@@ -27,7 +27,6 @@ internal sealed class PdfPaint
     private readonly HashSet<Letter> underlined;
     private readonly bool isRecognisedScan;
 
-    /// <param name="page">The page.</param>
     /// <param name="images">Where it has images, of any size.</param>
     /// <param name="layers">Null if nothing on it can cover a letter.</param>
     public PdfPaint(Page page, List<PdfRectangle> images, PdfLayers? layers)

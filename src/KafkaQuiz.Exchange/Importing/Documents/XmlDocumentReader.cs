@@ -42,7 +42,6 @@ internal abstract class XmlDocumentReader(IReadOnlyDictionary<string, byte[]> en
     protected abstract string NextLabel(XElement paragraph);
 
     /// <summary>The content of an element other than a paragraph or a table.</summary>
-    /// <param name="element">The element.</param>
     /// <param name="format">That of the run around it.</param>
     protected abstract List<Inline> ReadInline(XElement element, RunFormat format);
 

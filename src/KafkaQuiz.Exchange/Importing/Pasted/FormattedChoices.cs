@@ -7,7 +7,6 @@ namespace KafkaQuiz.Exchange.Importing.Pasted;
 internal static class FormattedChoices
 {
     /// <summary>Their numbers; none if no choice stands out, or if different kinds of formatting point to different choices.</summary>
-    /// <param name="list">The choices.</param>
     /// <param name="body">The text in which they were found. It is that of the lines, without the question's number.</param>
     /// <param name="lines">The lines of the question and its choices.</param>
     public static int[] Find(ChoiceList list, string body, List<PastedLine> lines)

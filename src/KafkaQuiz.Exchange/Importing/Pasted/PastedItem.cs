@@ -3,7 +3,6 @@ using KafkaQuiz.Exchange.Importing.Written;
 namespace KafkaQuiz.Exchange.Importing.Pasted;
 
 /// <summary>The lines of one question of a pasted exam, sorted into its parts.</summary>
-/// <param name="first">Its first line.</param>
 /// <param name="isNumbered">Whether that line has the question's number.</param>
 internal sealed class PastedItem(PastedLine first, bool isNumbered)
 {

@@ -40,7 +40,6 @@ internal static partial class TextConversion
     }
 
     /// <summary>The text without formatting, for drop-downs and for answers that are compared.</summary>
-    /// <param name="source">The text.</param>
     /// <param name="builder">Takes the losses; null to ignore them.</param>
     public static string ToPlain(SourceText source, QuestionBuilder? builder)
     {

@@ -14,7 +14,6 @@ internal static class RepeatCredit
     /// <summary>A producer without idempotence survives a lost acknowledgement only by never retrying.</summary>
     private const decimal NeverRetries = 0.25m;
 
-    /// <param name="history">The run.</param>
     /// <param name="round">One of its rounds.</param>
     /// <param name="repeats">How many results were repeated in that round.</param>
     /// <param name="partitions">Of the input.</param>

@@ -37,7 +37,6 @@ internal sealed class ExerciseRules(RunHistory history, Exercise exercise)
 
     private IEnumerable<ResultDifference> OpenFirst => Wrong.Concat(Missing).OrderBy(difference => difference.IsHidden);
 
-    /// <param name="rule">The rule.</param>
     /// <param name="findInHistory">Judges it as in any programming lab.</param>
     public RuleViolation? FindViolation(ProgramRule rule, Func<RuleViolation?> findInHistory) => rule switch
     {

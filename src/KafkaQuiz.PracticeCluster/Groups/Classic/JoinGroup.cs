@@ -7,7 +7,6 @@ namespace KafkaQuiz.Practice.Groups.Classic;
 /// <summary>JoinGroup on a classic group (GroupMetadataManager.classicGroupJoinToClassicGroup). Only on the loop.</summary>
 internal static class JoinGroup
 {
-    /// <param name="context">Of the request.</param>
     /// <param name="request">What is asked.</param>
     /// <param name="rebalanceTimeout">The request's, or its session timeout in version 0.</param>
     public static async Task<JoinGroupResponse> HandleAsync(RequestContext context, JoinGroupRequest request, TimeSpan rebalanceTimeout)

@@ -24,7 +24,6 @@ internal sealed class AccessChecks<TRequest, TResponse>(Func<TRequest, short, Er
 
     /// <summary>Without this on the one resource that it names the request is refused.</summary>
     /// <param name="operation">To be done.</param>
-    /// <param name="type">Of the resource.</param>
     /// <param name="name">Of the resource.</param>
     /// <param name="when">Requests that it is asked of; all by default.</param>
     public AccessChecks<TRequest, TResponse> On(AclOperation operation, AclResourceType type, Func<TRequest, string?> name, Func<RequestContext, TRequest, bool>? when = null) =>
@@ -38,7 +37,6 @@ internal sealed class AccessChecks<TRequest, TResponse>(Func<TRequest, short, Er
 
     /// <summary>Items without this are not handled, but answered with the error.</summary>
     /// <param name="operation">To be done.</param>
-    /// <param name="type">Of the resources.</param>
     /// <param name="items">Of the request; those refused are taken out of the list.</param>
     /// <param name="name">Of an item's resource; null for one that is not there, which the handler finds out.</param>
     /// <param name="add">Answers for an item.</param>

@@ -161,7 +161,6 @@ public sealed record AssignmentForm(
     /// <summary>Writes the form into an assignment.</summary>
     /// <param name="assignment">A new one, or one that is changed.</param>
     /// <param name="isNew">Whether it says here what is to be done.</param>
-    /// <param name="content">The course.</param>
     /// <param name="zone">That of the class.</param>
     /// <returns>What is wrong with it.</returns>
     internal FormErrors Fill(Assignment assignment, bool isNew, CourseContent content, TimeZoneInfo zone)
@@ -340,7 +339,6 @@ public sealed record AssignmentForm(
     /// <param name="typed">As it was typed; empty for none.</param>
     /// <param name="unit">What may stand behind the number.</param>
     /// <param name="least">The least that it may be.</param>
-    /// <param name="most">The most.</param>
     /// <param name="errors">Told what is wrong.</param>
     internal static int? Whole(string field, string typed, string unit, int least, int most, FormErrors errors)
     {

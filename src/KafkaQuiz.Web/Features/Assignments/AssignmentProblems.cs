@@ -14,7 +14,6 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Assignments;
 
 /// <summary>Something about an assignment's questions that its staff should know.</summary>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Title">Its title.</param>
 /// <param name="IsBroken">True if learners do not get what was planned; false if it only shares questions or a solution.</param>
 /// <param name="Message">The cause and the remedy, in the reader's language.</param>

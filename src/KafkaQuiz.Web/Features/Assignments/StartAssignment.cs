@@ -36,7 +36,6 @@ internal sealed class StartAssignment(
 {
     /// <param name="user">The member.</param>
     /// <param name="classId">The class.</param>
-    /// <param name="assignmentId">The assignment.</param>
     /// <param name="attempt">Id of the new attempt; sent twice, it starts one.</param>
     /// <param name="accessCode">As the learner typed it. An attempt in progress goes on without it.</param>
     /// <param name="address">Where the request comes from.</param>

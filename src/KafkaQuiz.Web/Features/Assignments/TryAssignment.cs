@@ -15,7 +15,6 @@ internal sealed class TryAssignment(ClassAccess access, AssignedWorks works, Sta
 {
     /// <param name="user">Who tries it: whoever may read the questions with their answers.</param>
     /// <param name="classId">The class.</param>
-    /// <param name="assignmentId">The assignment.</param>
     /// <param name="attempt">Id of the new attempt; sent twice, it starts one.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
     public async Task<ClassAnswer<BegunWork>> HandleAsync(ClaimsPrincipal user, Guid classId, Guid assignmentId, Guid attempt, CancellationToken cancellationToken)

@@ -22,7 +22,6 @@ internal static class IdeaTitles
             : $"/sections/{idea.Section.Id}";
 
     /// <summary>The title of a review that practises one idea, as <see cref="WeakSpots.Draw"/> does; null for any other.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="questionIds">In the order in which they are asked.</param>
     public static string? FindPracticeTitle(CourseContent content, IEnumerable<string> questionIds)
     {

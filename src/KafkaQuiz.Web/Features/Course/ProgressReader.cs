@@ -28,7 +28,6 @@ internal sealed class ProgressReader(IDatabaseReader database)
         return new(none, NextStep.Of(content, none, []), null, []);
     }
 
-    /// <param name="content">The course.</param>
     /// <param name="learner">Whose; null for a visitor without one.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
     public async Task<LearnerProgress> OfAsync(CourseContent content, Guid? learner, CancellationToken cancellationToken)

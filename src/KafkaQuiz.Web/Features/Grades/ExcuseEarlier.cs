@@ -17,7 +17,6 @@ namespace KafkaQuiz.Web.Features.Grades;
 internal sealed class ExcuseEarlier(ClassAccess access, KafkaQuizDbContext database, ResultWriter results, TimeProvider time)
 {
     /// <summary>Whether an assignment counts as 0 for a learner because it had closed before they came.</summary>
-    /// <param name="assignment">The assignment.</param>
     /// <param name="cell">What the learner has for it.</param>
     /// <param name="member">The learner.</param>
     public static bool Concerns(Assignment assignment, GradeCell cell, ClassMember member) => cell.IsMissing && assignment.ClosesAt <= member.AddedAt;

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Web.Features.Grades;
 internal sealed class GradePlanner(
     Assignment assignment, GradeRowMatcher learners, Dictionary<Guid, AssignmentStanding> standings, decimal outOf, DateTimeOffset now)
 {
-    /// <param name="row">The row.</param>
     /// <param name="grades">The column with the grades.</param>
     /// <param name="comments">The column with the comments; null for none.</param>
     /// <param name="statedMaximum">The maximum that the file states for this row; null if it states none or the user chose another.</param>

@@ -50,8 +50,6 @@ public sealed record Decision(GradeChange Change, string By);
 
 /// <summary>All that there is about one member's assignment.</summary>
 /// <param name="Seat">Who looks: the class's staff, or the member.</param>
-/// <param name="Assignment">The assignment.</param>
-/// <param name="Entry">The member.</param>
 /// <param name="Standing">How they stand; an empty one before there is anything.</param>
 /// <param name="Attempts">Of a quiz, the oldest first.</param>
 /// <param name="Looks">Of a lab, the newest first.</param>

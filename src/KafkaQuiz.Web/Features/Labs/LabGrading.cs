@@ -179,7 +179,6 @@ internal sealed class LabGrading(
     /// its points, so what is added after a deadline does not.
     /// </summary>
     /// <param name="run">The session.</param>
-    /// <param name="request">Of the grading.</param>
     /// <param name="evidence">The snapshot.</param>
     /// <param name="baseline">Of the session.</param>
     /// <param name="memory">As grading the snapshot has left it.</param>

@@ -12,7 +12,6 @@ internal static class CorrectedVariants
     /// <param name="variants">Where variants come from.</param>
     /// <param name="items">The attempt's questions by position.</param>
     /// <param name="inForce">The grade of each, or null.</param>
-    /// <param name="content">The course.</param>
     /// <param name="state">The state of the database that the others were read from.</param>
     public static async ValueTask<IReadOnlyList<QuestionVariant>> OfAsync(
         ShownVariants variants, IReadOnlyList<AttemptItem> items, Grade?[] inForce, CourseContent content, IReadTransaction state)

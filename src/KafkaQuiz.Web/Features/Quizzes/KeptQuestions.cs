@@ -10,7 +10,6 @@ using KafkaQuiz.Web.Features.Course;
 namespace KafkaQuiz.Web.Features.Quizzes;
 
 /// <summary>What an assignment asks of the course.</summary>
-/// <param name="Kept">Its questions.</param>
 /// <param name="Current">The same scopes in today's course.</param>
 /// <param name="Content">To draw from; the course itself while the two are the same.</param>
 internal sealed record AssignedQuestions(QuestionSnapshot Kept, QuestionSnapshot Current, CourseContent Content);

@@ -13,7 +13,6 @@ internal static class CloudEvent
     /// <summary>What stands before a fact's type, so that it is unique among everybody's.</summary>
     public const string TypePrefix = "io.kafkaquiz.";
 
-    /// <param name="waiting">The event.</param>
     /// <param name="site">The server's public address without a trailing slash; null where it is not set.</param>
     public static byte[] Write(OutboxEvent waiting, string? site)
     {

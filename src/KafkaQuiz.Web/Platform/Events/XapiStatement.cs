@@ -17,7 +17,6 @@ internal static class XapiStatement
 
     private static readonly JsonSerializerOptions readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
-    /// <param name="waiting">The event.</param>
     /// <param name="site">The server's public address without a trailing slash.</param>
     /// <returns>Null for what xAPI has no words for.</returns>
     public static byte[]? Write(OutboxEvent waiting, string site)

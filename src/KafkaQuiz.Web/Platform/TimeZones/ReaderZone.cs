@@ -45,7 +45,6 @@ internal sealed partial record ReaderZone(TimeZoneInfo Zone, ReaderZone.Origin F
     };
 
     /// <summary>The zones that this machine knows, by name, with their distance from UTC at a time.</summary>
-    /// <param name="at">The time.</param>
     /// <param name="chosen">The zone in force. It is offered even if it is an alias that the system does not list, such as Etc/UTC.</param>
     public static IEnumerable<(string Id, string Offset)> Choices(DateTimeOffset at, string? chosen = null) =>
         GetIanaIds(TimeZoneInfo.GetSystemTimeZones())

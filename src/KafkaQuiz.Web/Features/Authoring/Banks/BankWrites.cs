@@ -45,7 +45,6 @@ internal sealed class BankWrites(KafkaQuizDbContext database, TimeProvider time)
             database.Add(new ShownFigure { ContentHash = question.ContentHash, MediaType = image.MediaType, Bytes = image.Bytes });
     }
 
-    /// <param name="bank">The bank.</param>
     /// <param name="changesPublished">Whether every node must read again the questions that this transaction has changed.</param>
     /// <param name="cancellationToken">Ends the writing.</param>
     public async Task CommitAsync(OpenBank bank, bool changesPublished, CancellationToken cancellationToken)

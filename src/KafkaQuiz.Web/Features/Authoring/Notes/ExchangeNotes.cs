@@ -16,7 +16,6 @@ internal sealed class ExchangeNotes(
     KafkaQuizDbContext database, ReadBankNotes read, SaveNote save, BankWrites writes, ManageLabs labs, CurrentCourse course)
 {
     /// <summary>The published notes, and the published versions of those of their labs that the user may read.</summary>
-    /// <param name="bank">The bank.</param>
     /// <param name="images">All of the bank's, by their path.</param>
     /// <param name="cancellationToken">Ends the reading.</param>
     public async Task<BankNotes> CollectAsync(OpenBank bank, Dictionary<string, QuestionImage> images, CancellationToken cancellationToken)

@@ -9,7 +9,6 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 
 /// <summary>A published note as one reader gets it.</summary>
-/// <param name="Note">The note.</param>
 /// <param name="Embeds">Its questions and labs.</param>
 /// <param name="CanRun">False for an administrator who reads it only as such.</param>
 public sealed record OpenNote(PublishedNote Note, NoteEmbeds Embeds, bool CanRun)

@@ -59,7 +59,6 @@ public sealed record PacePoint(DateTimeOffset At, PaceCounts Counts);
 
 /// <summary>The pace of a class's learners, including those on the roster who have not joined.</summary>
 /// <param name="Class">The class.</param>
-/// <param name="Plan">Its plan.</param>
 /// <param name="Now">The time of the learners' states.</param>
 /// <param name="Learners">In the order of the member list.</param>
 public sealed record ClassPace(Classroom Class, PacePlan Plan, DateTimeOffset Now, IReadOnlyList<LearnerPace> Learners)

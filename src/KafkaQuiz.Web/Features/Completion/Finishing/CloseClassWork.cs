@@ -14,7 +14,6 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Completion.Finishing;
 
 /// <summary>An assignment that is still open, or whose results are withheld.</summary>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="IsOpen">Whether anybody can still submit, also with an extension.</param>
 /// <param name="IsWithheld">Whether its results await release.</param>
 /// <param name="Running">The learners' attempts in progress.</param>

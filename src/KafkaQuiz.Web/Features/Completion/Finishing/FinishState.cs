@@ -32,7 +32,6 @@ internal sealed record LearnerOutcome(ClassCompletionRow Row, IssuedCertificate?
 }
 
 /// <summary>How far a class is from being finished.</summary>
-/// <param name="Grades">Its final grades.</param>
 /// <param name="Completions">Its completion report, with all learners.</param>
 public sealed record FinishState(FinalGradeTable Grades, ClassCompletionTable Completions)
 {

@@ -11,7 +11,6 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Completion.Finishing;
 
 /// <summary>An assignment that the class did not get to.</summary>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Done">How many learners did it all the same.</param>
 /// <param name="Others">The members who did not, and for whom it is meant.</param>
 /// <param name="IsLeftOut">Whether all of those are excused from it.</param>

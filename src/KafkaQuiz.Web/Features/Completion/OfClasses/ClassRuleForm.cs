@@ -26,7 +26,6 @@ public sealed record ClassRuleForm(
     public IReadOnlyList<string> Notes { get; init; } = [];
 
     /// <summary>Reads the form.</summary>
-    /// <param name="content">The course.</param>
     /// <param name="assignments">Those of the class.</param>
     /// <param name="zone">That of the class.</param>
     /// <param name="errors">Takes what is wrong; the rule is not to be kept then.</param>

@@ -38,8 +38,6 @@ internal static class RequirementTexts
         "This class does not track completion. Learners see no requirements, and nothing is recorded.");
 
     /// <summary>What is asked for: <c>2장 퀴즈 70점 이상</c>.</summary>
-    /// <param name="requirement">It.</param>
-    /// <param name="content">The course.</param>
     /// <param name="assignments">Those of the class.</param>
     /// <param name="zone">That of the class.</param>
     public static string Asked(Requirement requirement, CourseContent content, IEnumerable<Assignment> assignments, TimeZoneInfo zone) => requirement.Kind switch
@@ -67,7 +65,6 @@ internal static class RequirementTexts
 
     /// <param name="id">That of a section, or of an instructor's note.</param>
     /// <param name="ownTitle">The title of an instructor's note; null for a section.</param>
-    /// <param name="content">The course.</param>
     public static string NameNote(string id, string? ownTitle, CourseContent content)
     {
         string title = ownTitle ?? $"{id} {content.FindSection(id)?.Title.Shown()}";

@@ -15,7 +15,6 @@ internal static class ClassWorkList
     /// <param name="classroom">The class.</param>
     /// <param name="rule">Null if the list shows no requirements but the class's exams.</param>
     /// <param name="assignments">All of the class, or those of one learner.</param>
-    /// <param name="content">The course.</param>
     public static List<WorkItem> Create(Classroom classroom, ClassRule? rule, IEnumerable<Assignment> assignments, CourseContent content)
     {
         var assigned = assignments

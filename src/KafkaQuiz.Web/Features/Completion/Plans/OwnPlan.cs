@@ -15,7 +15,6 @@ namespace KafkaQuiz.Web.Features.Completion.Plans;
 
 /// <summary>A learner's plan in one class, with what their pages need to name and link its items.</summary>
 /// <param name="Seat">The learner.</param>
-/// <param name="Plan">The plan.</param>
 /// <param name="Works">The assignments behind its items.</param>
 /// <param name="Completion">Null if the plan has no requirements and the class is not completed.</param>
 public sealed record OwnPlan(ClassSeat Seat, LearnerPlan Plan, IReadOnlyList<AssignedWork> Works, OwnCompletion? Completion)

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Web.Features.Completion.Plans;
 /// <summary>What the plans of one class are made of. The readers for one learner and for the whole class share it.</summary>
 /// <param name="classroom">The class.</param>
 /// <param name="rule">Null if the class is completed with the course.</param>
-/// <param name="content">The course.</param>
 internal sealed class PlanScope(Classroom classroom, ClassRule? rule, CourseContent content)
 {
     /// <summary>

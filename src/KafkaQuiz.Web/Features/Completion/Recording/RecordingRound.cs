@@ -23,7 +23,6 @@ internal sealed class RecordingRound(IDatabaseEngine engine, CancellationToken c
     public void ThrowIfUnfinished() => _failure?.Throw();
 
     /// <param name="subjects">The class and the learners whose marks stay if it fails.</param>
-    /// <param name="work">The work.</param>
     public async Task TryAsync(IEnumerable<Guid?> subjects, Func<Task> work)
     {
         try
@@ -40,7 +39,6 @@ internal sealed class RecordingRound(IDatabaseEngine engine, CancellationToken c
     /// <param name="classId">Their class; null for the course.</param>
     /// <param name="items">One for each learner.</param>
     /// <param name="getLearner">The account of an item.</param>
-    /// <param name="work">The work.</param>
     public async Task IsolateAsync<T>(Guid? classId, List<T> items, Func<T, Guid> getLearner, Func<List<T>, Task> work)
     {
         if (items.Count == 0) return;

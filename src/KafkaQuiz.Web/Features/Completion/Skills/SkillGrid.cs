@@ -13,7 +13,6 @@ public sealed record SkillRow(GridPerson Person, IReadOnlyList<ShownSkill> Cells
 }
 
 /// <summary>How many people of a group have shown a skill in a lab.</summary>
-/// <param name="Skill">The skill.</param>
 /// <param name="Unaided">Those who passed one of its labs unaided.</param>
 /// <param name="Passed">Those who passed one, with help or without.</param>
 /// <param name="CountsUnaided">False where the class has no record of how any of its labs was passed, so that only passes can be compared.</param>

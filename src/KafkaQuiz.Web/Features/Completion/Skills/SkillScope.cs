@@ -18,7 +18,6 @@ internal sealed class SkillScope
     /// <param name="classroom">The class.</param>
     /// <param name="rule">Its own rule, or the course's.</param>
     /// <param name="published">Its assignments without the drafts.</param>
-    /// <param name="content">The course.</param>
     /// <param name="now">The server's time.</param>
     public SkillScope(Classroom classroom, ClassRule rule, List<Assignment> published, CourseContent content, DateTimeOffset now)
     {

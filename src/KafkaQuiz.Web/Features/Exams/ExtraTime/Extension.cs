@@ -10,7 +10,6 @@ internal static class Extension
 {
     /// <summary>Reads the due time of an extension, and checks that it gives the member time.</summary>
     /// <param name="dueAt">In the class's time zone; empty withdraws the extension.</param>
-    /// <param name="assignment">The assignment.</param>
     /// <param name="standing">The member's; null if it is for several.</param>
     /// <param name="zone">That of the class.</param>
     /// <param name="errors">Gets what is wrong with it.</param>

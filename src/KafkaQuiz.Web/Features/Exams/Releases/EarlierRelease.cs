@@ -7,7 +7,6 @@ using static KafkaQuiz.Web.Platform.Languages.Language;
 namespace KafkaQuiz.Web.Features.Exams.Releases;
 
 /// <summary>The release of an assignment whose results learners can see, as it was before an edit.</summary>
-/// <param name="Setting">The release setting.</param>
 /// <param name="ReleasedAt">Since when the results are out.</param>
 /// <param name="RequestedAt">When an instructor chose "Release now"; null if nobody did.</param>
 internal sealed record EarlierRelease(ResultRelease Setting, DateTimeOffset ReleasedAt, DateTimeOffset? RequestedAt)

@@ -40,7 +40,6 @@ internal sealed class ReleaseResults(ClassAccess access, KafkaQuizDbContext data
 
     /// <param name="user">Who releases.</param>
     /// <param name="classId">The class.</param>
-    /// <param name="assignmentId">The assignment.</param>
     /// <param name="level">What to show from now on, also after an earlier release and with locked grades; null keeps the level.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
     /// <returns>The assignment as it is then.</returns>

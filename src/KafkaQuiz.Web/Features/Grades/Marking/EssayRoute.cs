@@ -2,7 +2,6 @@ namespace KafkaQuiz.Web.Features.Grades.Marking;
 
 /// <summary>The part of an address that names one essay question of an assignment.</summary>
 /// <param name="Id">The class.</param>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Section">The key of the question's bank.</param>
 /// <param name="Name">The question's id within its bank.</param>
 internal readonly record struct EssayRoute(Guid Id, Guid Assignment, string Section, string Name)

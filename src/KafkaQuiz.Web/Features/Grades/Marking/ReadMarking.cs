@@ -21,7 +21,6 @@ public sealed record MarkingOverview(ClassSeat Seat, Assignment Assignment, IRea
 
 /// <summary>One question of an assignment, with every learner's essay.</summary>
 /// <param name="Seat">Who marks.</param>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Rubric">May not be stored yet.</param>
 /// <param name="Essays">At least one.</param>
 public sealed record MarkingSheet(ClassSeat Seat, Assignment Assignment, EssayRubric Rubric, IReadOnlyList<SubmittedEssay> Essays)

@@ -13,7 +13,6 @@ using Microsoft.EntityFrameworkCore;
 namespace KafkaQuiz.Web.Features.Grades.Marking;
 
 /// <summary>An essay that a learner handed in for an assignment.</summary>
-/// <param name="Assigned">Its attempt.</param>
 /// <param name="Item">The question as it was asked.</param>
 /// <param name="Grade">The grade in force.</param>
 /// <param name="Mark">The newest mark of this answer; null if there is none.</param>
@@ -31,7 +30,6 @@ internal sealed class SubmittedEssays(KafkaQuizDbContext database, IDatabaseRead
     /// The essays of the class's learners that are not blank. Their order is stable, and follows neither the roster nor the time of
     /// handing in, which would give away whose they are.
     /// </summary>
-    /// <param name="assignmentId">The assignment.</param>
     /// <param name="questionId">Only those of this question; null for all.</param>
     /// <param name="cancellationToken">Cancels the read.</param>
     public async Task<List<SubmittedEssay>> ListAsync(Guid assignmentId, string? questionId, CancellationToken cancellationToken)

@@ -71,7 +71,6 @@ internal sealed class RunRegrade(
         }
     }
 
-    /// <param name="state">The transaction.</param>
     /// <param name="run">The regrade.</param>
     /// <param name="step">What is to be done.</param>
     /// <param name="judge">Of the regrade.</param>

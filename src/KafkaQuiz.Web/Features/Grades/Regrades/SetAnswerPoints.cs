@@ -19,7 +19,6 @@ public sealed record AnswerPointsForm(string? Points, string? Why);
 
 /// <summary>A submitted answer as the staff of its class see it.</summary>
 /// <param name="Seat">Who looks.</param>
-/// <param name="Assigned">Its attempt.</param>
 /// <param name="Item">The question, the response and the grade.</param>
 /// <param name="HasOverride">Whether the staff have set its points.</param>
 public sealed record AnswerPointsView(ClassSeat Seat, AssignedAttempt Assigned, RunItem Item, bool HasOverride);

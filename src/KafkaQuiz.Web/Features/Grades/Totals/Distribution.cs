@@ -3,10 +3,6 @@ using KafkaQuiz.Assessment.Totals;
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 
 /// <summary>How results or totals are spread. All values are in millionths, and null if there are no results.</summary>
-/// <param name="Mean">The mean.</param>
-/// <param name="Median">The median.</param>
-/// <param name="Lowest">The lowest.</param>
-/// <param name="Highest">The highest.</param>
 /// <param name="Bins">Ten counts by displayed percentage: from 0 to under 10, and so on; the last includes 100.</param>
 public sealed record Distribution(int? Mean, int? Median, int? Lowest, int? Highest, IReadOnlyList<int> Bins)
 {

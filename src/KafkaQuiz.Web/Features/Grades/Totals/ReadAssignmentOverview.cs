@@ -16,7 +16,6 @@ public sealed record OverviewRow(MemberEntry Entry, WorkState State, GradeCell C
 
 /// <summary>An assignment at a glance, for the staff.</summary>
 /// <param name="Seat">Who looks.</param>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Rows">By student number, with the accounts that await approval; empty for a draft.</param>
 /// <param name="Distribution">Of the learners who count, with missing work as 0, like the gradebook's mean.</param>
 public sealed record AssignmentOverview(ClassSeat Seat, Assignment Assignment, IReadOnlyList<OverviewRow> Rows, Distribution Distribution)

@@ -10,7 +10,6 @@ namespace KafkaQuiz.Web.Features.Grades.WorkLogs;
 
 /// <summary>A logged session that is a learner's work for an assignment.</summary>
 /// <param name="Id">Of the session.</param>
-/// <param name="LabId">Its lab.</param>
 /// <param name="Member">Whose it is.</param>
 /// <param name="Until">Later steps are private practice; null while the assignment has no end.</param>
 internal sealed record AssignedSession(Guid Id, string LabId, Guid Member, DateTimeOffset? Until)

@@ -36,7 +36,6 @@ public sealed record ReviewSchedule(IReadOnlyList<RememberedQuestion> Questions,
 
     /// <param name="content">The course: questions that were retired or left it are not asked any more.</param>
     /// <param name="memories">The learner's.</param>
-    /// <param name="now">The time.</param>
     /// <param name="zone">The reader's.</param>
     /// <param name="exam">The day of an exam; one that is over does not matter.</param>
     public static ReviewSchedule Of(CourseContent content, IEnumerable<QuestionMemory> memories, DateTimeOffset now, TimeZoneInfo zone, DateOnly? exam)

@@ -9,7 +9,6 @@ namespace KafkaQuiz.Web.Features.Insights.Analysis;
 /// <param name="QuestionId">Full id.</param>
 /// <param name="Source">Which answers.</param>
 /// <param name="Question">The question as its author wrote it; null for a version that the banks no longer have.</param>
-/// <param name="Version">The version.</param>
 /// <param name="Versions">All versions that were answered, and the present one; the newest first.</param>
 /// <param name="Marks">What the answers earned; null where there is none.</param>
 /// <param name="Given">In the order of <paramref name="Marks"/>.</param>
@@ -25,7 +24,6 @@ public sealed record QuestionAnswers(
 }
 
 /// <summary>A version of a question.</summary>
-/// <param name="ContentHash">Its hash.</param>
 /// <param name="IsCurrent">Whether the banks have it now.</param>
 /// <param name="Item">Its figures, or null without answers.</param>
 /// <param name="First">When the first attempt with it was submitted; null without answers.</param>

@@ -6,7 +6,6 @@ namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
 /// <summary>Which of the picture's terms the course has introduced by a lab's chapter, according to the glossary.</summary>
 /// <param name="Cluster">Brokers as parts of a cluster, with its id and addresses.</param>
-/// <param name="Controller">The controller.</param>
 /// <param name="Isr">In-sync replicas.</param>
 /// <param name="Lag">Consumer lag.</param>
 public sealed record Taught(bool Cluster, bool Controller, bool Isr, bool Lag)

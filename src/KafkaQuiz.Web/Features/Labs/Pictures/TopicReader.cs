@@ -3,7 +3,6 @@ using KafkaQuiz.Practice;
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 
 /// <summary>A consumer group as the drawing of one topic shows it.</summary>
-/// <param name="Group">The group.</param>
 /// <param name="Symbol">Marks its name, its committed offsets and its consumers.</param>
 /// <param name="Owners">By partition.</param>
 /// <param name="Commits">By partition.</param>

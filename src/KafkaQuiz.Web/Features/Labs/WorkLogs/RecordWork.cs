@@ -27,7 +27,6 @@ internal sealed class RecordWork(WorkLogWriter writer, PracticeBenches benches, 
     /// <summary>Call it once the grading is stored, and before it is shown.</summary>
     /// <param name="run">As it was graded.</param>
     /// <param name="bench">The practice cluster that was graded; null for any other.</param>
-    /// <param name="verdict">The verdict.</param>
     /// <param name="evidence">The snapshot.</param>
     /// <param name="isNews">Whether the grading stored anything.</param>
     public Task GradedAsync(LabRun run, PracticeBench? bench, LabVerdict verdict, ClusterEvidence evidence, bool isNews)

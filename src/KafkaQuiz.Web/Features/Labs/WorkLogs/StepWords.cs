@@ -27,7 +27,6 @@ internal static class StepWords
     };
 
     /// <summary>What was done, on one line.</summary>
-    /// <param name="step">The step.</param>
     /// <param name="lab">Gives tasks their numbers; null for their ids.</param>
     public static string Title(WorkStep step, Lab? lab) => step.Kind switch
     {

@@ -7,7 +7,6 @@ namespace KafkaQuiz.Web.Features.Lti.Grades;
 /// <summary>One turn at sending a course's grades, under its lease.</summary>
 /// <param name="Registration">The LMS.</param>
 /// <param name="Course">The LMS course.</param>
-/// <param name="Class">Its class.</param>
 /// <param name="EndsAt">No request begins after this, so that the last one ends within the lease.</param>
 internal sealed record GradeRound(LtiRegistration Registration, LtiCourse Course, Classroom Class, DateTimeOffset EndsAt)
 {

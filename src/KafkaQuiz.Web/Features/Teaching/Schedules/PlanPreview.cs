@@ -16,7 +16,6 @@ namespace KafkaQuiz.Web.Features.Teaching.Schedules;
 public sealed record PlannedAssignment(PlanAssignment Item, string Title, DateTimeOffset? OpensAt, DateTimeOffset? DueAt, bool Exists);
 
 /// <summary>A plan laid out from a start date. Applying the plan creates exactly these assignments.</summary>
-/// <param name="Plan">The plan.</param>
 /// <param name="FirstDay">Null in a plan for a role, which has no dates.</param>
 /// <param name="Assignments">In their order.</param>
 public sealed record PlanPreview(TermPlan Plan, DateOnly? FirstDay, IReadOnlyList<PlannedAssignment> Assignments)

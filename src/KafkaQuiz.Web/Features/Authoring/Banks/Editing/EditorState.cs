@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Platform.Languages;
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Editing;
 
 /// <summary>Everything that the editor's page shows.</summary>
-/// <param name="Bank">The bank.</param>
 /// <param name="Name">The question's id within it.</param>
 /// <param name="Yaml">The question as it is being edited.</param>
 /// <param name="Title">Its title as it is being edited.</param>

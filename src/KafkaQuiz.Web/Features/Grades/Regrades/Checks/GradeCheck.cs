@@ -29,7 +29,6 @@ public enum GradeDifferenceKind
 public readonly record struct AnswerScore(Fraction? Points, Fraction Max);
 
 /// <summary>One answer whose points are out of date.</summary>
-/// <param name="Attempt">Its attempt.</param>
 /// <param name="Position">1 for the first question.</param>
 /// <param name="Stored">What it has.</param>
 /// <param name="Expected">What it would get.</param>
@@ -37,7 +36,6 @@ public sealed record AnswerDifference(Guid Attempt, int Position, AnswerScore St
 
 /// <summary>The answers to one question of an assignment that differ for the same reason.</summary>
 /// <param name="Kind">The reason.</param>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="QuestionId">The question's full id.</param>
 /// <param name="QuestionName">What headings call it.</param>
 /// <param name="Answers">At least one, oldest first.</param>

@@ -4,7 +4,6 @@ using KafkaQuiz.Data.Classes;
 namespace KafkaQuiz.Web.Features.Grades.Regrades.ContentUpdates;
 
 /// <summary>How the course differs from what the learners of an assignment get, or got.</summary>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="NewerHash">Identifies today's content; null if the assignment has it.</param>
 /// <param name="Changes">The questions or tasks that differ. A lab may also differ only in its page or setup.</param>
 public sealed record ContentUpdate(Assignment Assignment, string? NewerHash, IReadOnlyList<ContentChange> Changes)

@@ -8,7 +8,6 @@ namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 
 /// <summary>The learners who have not finished an assigned lab, by task and by what the grader observed.</summary>
 /// <param name="Seat">Who is looking.</param>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Groups">In the order of the tasks, the largest first.</param>
 /// <param name="Accepted">The class's acceptances in force for this lab.</param>
 /// <param name="IsTruncated">Only the most recently graded learners were read.</param>

@@ -14,7 +14,6 @@ namespace KafkaQuiz.Web.Features.Insights.Analysis.OfClasses;
 public sealed record ClassFigures(ClassSeat Seat, IReadOnlyList<AssignmentFigures> Assignments);
 
 /// <summary>How the questions of an assignment fare, or the tasks of its lab.</summary>
-/// <param name="Assignment">The assignment.</param>
 /// <param name="Learners">How many handed something in.</param>
 /// <param name="Quiz">The quiz as a whole; null for a lab and while nobody took it.</param>
 /// <param name="Questions">What was asked, each version by itself, by the order of the course; empty for a lab.</param>

@@ -11,8 +11,6 @@ namespace KafkaQuiz.Web.Features.Insights.Analysis.OfClasses;
 
 /// <summary>A task of a lab with what each learner of a class earned for it.</summary>
 /// <param name="Seat">Who looks.</param>
-/// <param name="Lab">The assignment.</param>
-/// <param name="Task">The task.</param>
 /// <param name="Results">Who earned least first.</param>
 public sealed record TaskResults(ClassSeat Seat, AssignmentFigures Lab, TaskFigures Task, IReadOnlyList<TaskResult> Results);
 

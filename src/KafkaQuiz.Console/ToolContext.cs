@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Threading.Channels;
 using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Jobs;
 using KafkaQuiz.Console.Machine;
 using KafkaQuiz.Console.Options.Argparse;

@@ -10,7 +10,6 @@ using KafkaQuiz.Content.MockExams;
 using KafkaQuiz.Content.Plans;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Scenes;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Skills;
 using KafkaQuiz.Content.Vocabulary;
 

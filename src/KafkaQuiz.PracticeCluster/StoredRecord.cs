@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice;
 
 /// <summary>A record in a leader's log, with what its batch says about it.</summary>

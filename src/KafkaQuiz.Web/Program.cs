@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Admin.Demo;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Keys;
 using KafkaQuiz.Web.Platform.Host.Launching;
 using KafkaQuiz.Web.Platform.Host.Paths;

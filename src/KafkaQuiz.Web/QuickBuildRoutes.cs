@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web;
 
 /// <summary>

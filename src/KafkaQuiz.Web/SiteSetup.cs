@@ -34,7 +34,6 @@ using KafkaQuiz.Web.Features.Teaching.Schedules;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Api.Reference;
 using KafkaQuiz.Web.Platform.Events;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Connections;
 using KafkaQuiz.Web.Platform.Host.Files;
 using KafkaQuiz.Web.Platform.Host.Keys;

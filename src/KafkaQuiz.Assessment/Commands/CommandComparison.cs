@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

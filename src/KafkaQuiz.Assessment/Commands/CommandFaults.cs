@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

@@ -1,5 +1,4 @@
 using System.Buffers;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-
 namespace KafkaQuiz.Assessment.Commands;
 
 /// <summary>Parses a Docker or Compose line as they do: each option belongs to the subcommand before it, and short ones combine.</summary>

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

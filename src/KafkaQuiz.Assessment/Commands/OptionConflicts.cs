@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

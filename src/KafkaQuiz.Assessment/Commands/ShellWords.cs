@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Text;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Commands;
 

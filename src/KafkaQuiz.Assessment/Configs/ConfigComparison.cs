@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Configs;
 

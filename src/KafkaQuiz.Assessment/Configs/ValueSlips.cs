@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-
 namespace KafkaQuiz.Assessment.Configs;
 
 /// <summary>What people write around a value although a properties file takes it for a part of the value.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
 
 namespace KafkaQuiz.Assessment.Drawing;

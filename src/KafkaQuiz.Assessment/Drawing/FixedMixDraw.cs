@@ -1,6 +1,3 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
-
 namespace KafkaQuiz.Assessment.Drawing;
 
 /// <summary>

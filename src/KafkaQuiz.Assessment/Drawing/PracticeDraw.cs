@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Drawing;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Questions;
-
 namespace KafkaQuiz.Assessment.Drawing;
 
 /// <summary>A question that a learner's own chapter quiz may ask, with what the learner has seen of it.</summary>

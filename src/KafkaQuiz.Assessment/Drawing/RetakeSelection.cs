@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Questions;
-
 namespace KafkaQuiz.Assessment.Drawing;
 
 /// <summary>

@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Content.Random;
 

@@ -1,7 +1,5 @@
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Grading;

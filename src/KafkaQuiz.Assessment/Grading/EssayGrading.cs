@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Grading;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-
 namespace KafkaQuiz.Assessment.Grading;
 
 /// <summary>What grading a response to a variant came to. A value: the same variant and response always give an equal one.</summary>

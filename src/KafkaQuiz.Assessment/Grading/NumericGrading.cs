@@ -1,8 +1,6 @@
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Expressions;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Grading;

@@ -1,6 +1,3 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
-
 namespace KafkaQuiz.Assessment.Grading;
 
 /// <summary>The ways in which grading a response ends.</summary>

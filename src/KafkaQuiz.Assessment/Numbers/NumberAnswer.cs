@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Expressions;
 using KafkaQuiz.Content.Quantities;
 using KafkaQuiz.Content.Questions.Kinds;

@@ -3,7 +3,6 @@ using System.Numerics;
 using System.Text;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Numbers;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-
 namespace KafkaQuiz.Assessment.Progress;
 
 /// <summary>What stands between a learner and the certificate, counted in steps: one for each chapter quiz and each required lab.</summary>

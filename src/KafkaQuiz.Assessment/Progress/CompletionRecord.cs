@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Progress;
 

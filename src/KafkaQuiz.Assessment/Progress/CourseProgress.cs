@@ -1,6 +1,5 @@
 using System.Collections.ObjectModel;
 using KafkaQuiz.Assessment.Levels;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
 
 namespace KafkaQuiz.Assessment.Progress;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
 using KafkaQuiz.Content.Labs;
 

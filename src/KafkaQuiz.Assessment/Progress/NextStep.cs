@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress.Queue;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Progress;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-
 namespace KafkaQuiz.Assessment.Progress;
 
 /// <summary>What an attempt changed in a section.</summary>

@@ -1,7 +1,5 @@
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
-using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Progress;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Drawing;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Assessment.Progress;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Readings;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Figures;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Readings;

@@ -1,6 +1,4 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Korean;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Readings;

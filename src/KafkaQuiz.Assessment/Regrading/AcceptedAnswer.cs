@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Numbers;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Regrading;

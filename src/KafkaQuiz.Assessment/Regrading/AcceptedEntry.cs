@@ -4,7 +4,6 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Regrading;

@@ -2,7 +2,6 @@ using System.Text;
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Regrading;

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Regrading;

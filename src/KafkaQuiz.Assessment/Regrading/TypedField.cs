@@ -1,7 +1,6 @@
 using KafkaQuiz.Assessment.Commands;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Regrading;

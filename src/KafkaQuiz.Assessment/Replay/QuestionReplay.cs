@@ -1,10 +1,8 @@
 using KafkaQuiz.Assessment.Commands;
 using KafkaQuiz.Assessment.Configs;
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Expressions;
 using KafkaQuiz.Content.Korean;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Replay;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Faults;
 
 namespace KafkaQuiz.Assessment.Replay;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Assessment.Commands;
 using KafkaQuiz.Assessment.Configs;
 using KafkaQuiz.Content.Expressions;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Replay;

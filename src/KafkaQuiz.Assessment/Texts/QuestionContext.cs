@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Quantities;
 using KafkaQuiz.Content.Questions.Kinds;
 

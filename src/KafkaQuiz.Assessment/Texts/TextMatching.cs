@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using System.Text;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Texts;
 

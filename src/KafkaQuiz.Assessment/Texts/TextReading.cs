@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Commands;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Texts;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using static KafkaQuiz.Authoring.Drafts.Nodes;
 using Argument = (string Key, System.Text.Json.Nodes.JsonNode? Value);

@@ -1,5 +1,4 @@
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Drafts;
 

@@ -1,6 +1,4 @@
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Programs;
 
 namespace KafkaQuiz.Authoring.Drafts;

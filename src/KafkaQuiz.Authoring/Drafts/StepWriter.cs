@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Workbench;
 using static KafkaQuiz.Authoring.Drafts.Nodes;

@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions.Own;
 using static KafkaQuiz.Authoring.Drafts.Nodes;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Replays.Practice;

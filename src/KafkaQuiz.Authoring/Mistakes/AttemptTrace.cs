@@ -1,5 +1,4 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Replays.Probes;
 

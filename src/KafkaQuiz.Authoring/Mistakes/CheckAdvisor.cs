@@ -1,8 +1,6 @@
 using System.Collections.Concurrent;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Evidence;

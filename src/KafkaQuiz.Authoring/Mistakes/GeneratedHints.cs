@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Mistakes;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 
 namespace KafkaQuiz.Authoring.Mistakes;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Replays.Practice;
 
 namespace KafkaQuiz.Authoring.Mistakes;

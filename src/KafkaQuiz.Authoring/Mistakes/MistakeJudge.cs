@@ -1,7 +1,5 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Evidence;

@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
 using KafkaQuiz.Replays.Replay;
 
 namespace KafkaQuiz.Authoring.Mistakes;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Verdicts.Rendering;

@@ -1,6 +1,4 @@
 using KafkaQuiz.Authoring.Drafts;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Replays.Probes;
 

@@ -1,8 +1,6 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Evidence;
 

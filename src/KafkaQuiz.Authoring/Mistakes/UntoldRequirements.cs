@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts.Rendering;
 

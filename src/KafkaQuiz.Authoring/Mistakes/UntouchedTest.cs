@@ -1,5 +1,4 @@
 using KafkaQuiz.Authoring.Drafts;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Authoring.Mistakes;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 
 namespace KafkaQuiz.Authoring.Recording;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Proposals;
-using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks;
 
 namespace KafkaQuiz.Authoring.Recording;

@@ -1,7 +1,5 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Proposals;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Protocol.Acls;
 using static KafkaQuiz.Authoring.Recording.CheckParts;

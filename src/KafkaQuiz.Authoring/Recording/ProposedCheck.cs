@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
 

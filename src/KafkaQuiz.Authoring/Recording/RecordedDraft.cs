@@ -1,5 +1,4 @@
 using KafkaQuiz.Authoring.Drafts;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Recording;
 

@@ -3,8 +3,6 @@ using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Logins;
 using KafkaQuiz.Authoring.Recording.Proposals;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Steps;
 using static KafkaQuiz.Authoring.Recording.LabSyntax;

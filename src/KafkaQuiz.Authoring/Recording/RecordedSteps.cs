@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Console.Files;
 using KafkaQuiz.Console.Terminal;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Workbench;
 

@@ -4,8 +4,6 @@ using KafkaQuiz.Authoring.Recording.Proposals;
 using KafkaQuiz.Authoring.Recording.Texts;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Console.Terminal;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 
 namespace KafkaQuiz.Authoring.Recording;

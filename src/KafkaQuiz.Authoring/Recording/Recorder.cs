@@ -3,7 +3,6 @@ using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Logins;
 using KafkaQuiz.Console.Files;
 using KafkaQuiz.Console.Terminal;
-using KafkaQuiz.Content;
 using KafkaQuiz.Workbench;
 
 namespace KafkaQuiz.Authoring.Recording;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Drafts;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Recording;
 

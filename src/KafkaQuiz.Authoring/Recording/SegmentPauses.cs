@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 
 namespace KafkaQuiz.Authoring.Recording;

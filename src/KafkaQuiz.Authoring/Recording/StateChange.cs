@@ -1,7 +1,6 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Texts;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Mistakes;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Recording;
 

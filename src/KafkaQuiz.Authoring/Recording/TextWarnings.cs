@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
 using KafkaQuiz.Workbench;
 
 namespace KafkaQuiz.Authoring.Recording;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Recording;
 

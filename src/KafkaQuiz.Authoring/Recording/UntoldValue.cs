@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks;
 
 namespace KafkaQuiz.Authoring.Recording;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options;
 using KafkaQuiz.Console.Shell;
 using KafkaQuiz.Protocol.Acls;

@@ -1,5 +1,4 @@
 using System.Net.Security;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Shell;
 using KafkaQuiz.Protocol.Client;
 

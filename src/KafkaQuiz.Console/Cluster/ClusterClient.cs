@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using KafkaQuiz.Console.Budgets;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Console.Cluster;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Cluster;
 

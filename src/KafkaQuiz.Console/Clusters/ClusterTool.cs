@@ -1,4 +1,3 @@
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options.Argparse;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Clusters;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.ConsumerGroups;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Shell;
 using KafkaQuiz.Protocol.Client;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Net;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options;
 
 namespace KafkaQuiz.Console.Configs;

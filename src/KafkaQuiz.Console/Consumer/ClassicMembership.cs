@@ -1,6 +1,5 @@
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.Consumer.Assignors;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Console.Consumer;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options;
 
 namespace KafkaQuiz.Console.Consumer;

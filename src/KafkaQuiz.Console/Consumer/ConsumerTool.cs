@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.Consumer;
 
 /// <summary>kafka-console-consumer: prints a topic's records (ConsoleConsumer.java).</summary>

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Text;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Consumer;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.Consumer;
 
 /// <summary>A killed broker stays coordinator and leader until it is fenced, so a consumer retries until another has taken over.</summary>

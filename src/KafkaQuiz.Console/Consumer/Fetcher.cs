@@ -1,6 +1,5 @@
 using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Console.Consumer;

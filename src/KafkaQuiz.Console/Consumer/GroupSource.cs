@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.ConsumerGroups;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Topics;
 using KafkaQuiz.Protocol.Messages;
 

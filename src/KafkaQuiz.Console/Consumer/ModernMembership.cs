@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Console.Consumer;

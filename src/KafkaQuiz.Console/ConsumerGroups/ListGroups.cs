@@ -1,5 +1,4 @@
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options;
 using KafkaQuiz.Protocol.Messages;
 

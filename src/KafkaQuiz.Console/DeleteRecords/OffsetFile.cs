@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.DeleteRecords;
 
 /// <summary>The file of <c>--offset-json-file</c>.</summary>

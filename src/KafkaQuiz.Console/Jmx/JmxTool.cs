@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Machine;
 using KafkaQuiz.Console.Options;
 using Beans = System.Collections.Generic.IReadOnlyDictionary<string, System.Collections.Generic.IReadOnlyDictionary<string, object>>;

@@ -1,6 +1,5 @@
 using System.IO.Enumeration;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Jmx;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.LeaderElection;
 
 /// <summary><c>--path-to-json-file</c>: {"partitions": [{"topic": "foo", "partition": 1}]}.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.Options;
 
 /// <summary>

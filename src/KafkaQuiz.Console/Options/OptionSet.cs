@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Options;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.Options;
 
 /// <summary>The checks that Kafka's tools share (CommandLineUtils.java): each prints a message and the usage text and exits with 1.</summary>

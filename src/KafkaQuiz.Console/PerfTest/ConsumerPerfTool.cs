@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Console.Consumer;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.PerfTest;
 

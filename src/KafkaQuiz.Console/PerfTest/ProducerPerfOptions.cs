@@ -1,5 +1,4 @@
 using System.Text;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options.Argparse;
 
 namespace KafkaQuiz.Console.PerfTest;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.Producer;
 
 /// <summary>Kafka's tools print an error for every failed record. Here the first few of a kind are printed, and the rest counted.</summary>

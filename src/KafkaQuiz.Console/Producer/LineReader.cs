@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Producer;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options;
 
 namespace KafkaQuiz.Console.Producer;

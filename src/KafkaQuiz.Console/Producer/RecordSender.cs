@@ -1,6 +1,5 @@
 using System.Threading.Channels;
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.Producer;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using KafkaQuiz.Console.Java;
 
 namespace KafkaQuiz.Console.ReassignPartitions;
 

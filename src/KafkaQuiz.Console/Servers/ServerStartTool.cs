@@ -1,5 +1,4 @@
 using KafkaQuiz.Console.Files;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Machine;
 using KafkaQuiz.Console.Options;
 

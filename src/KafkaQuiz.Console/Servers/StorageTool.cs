@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Console.Cluster;
 using KafkaQuiz.Console.Features;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Machine;
 using KafkaQuiz.Console.Options.Argparse;
 

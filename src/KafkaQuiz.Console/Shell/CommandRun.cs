@@ -1,7 +1,6 @@
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Console.Budgets;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Producer;
 using KafkaQuiz.Console.Terminal;
 using KafkaQuiz.Protocol.Client;

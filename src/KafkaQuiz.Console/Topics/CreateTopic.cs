@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Console.Topics;

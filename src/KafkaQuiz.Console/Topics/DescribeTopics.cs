@@ -1,5 +1,4 @@
 using KafkaQuiz.Console.Cluster;
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Console.Topics;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Console.Java;
 using KafkaQuiz.Console.Options;
 
 namespace KafkaQuiz.Console.Topics;

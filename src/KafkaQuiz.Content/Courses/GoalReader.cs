@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Courses;

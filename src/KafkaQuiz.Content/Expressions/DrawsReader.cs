@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Expressions;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Figures;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Programs;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

@@ -4,7 +4,6 @@ using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Content.Lint;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

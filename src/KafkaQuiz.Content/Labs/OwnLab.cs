@@ -6,7 +6,6 @@ using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Content.Labs.Incidents.Own;
 using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Steps;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs;

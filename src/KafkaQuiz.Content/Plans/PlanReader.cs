@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Content.Courses;
 using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Plans;

@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Content.Questions.Solutions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Questions;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Protocol.Acls;
 using static KafkaQuiz.Labs.Checks.Modal;
 

@@ -2,11 +2,8 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Labs.Checks.Modal;
 
 namespace KafkaQuiz.Labs.Checks;

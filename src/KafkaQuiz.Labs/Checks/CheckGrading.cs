@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks.Kinds;
 using KafkaQuiz.Labs.Checks.Measuring;
 

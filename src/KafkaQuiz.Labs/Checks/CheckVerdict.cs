@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

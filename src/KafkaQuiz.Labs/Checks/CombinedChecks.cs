@@ -1,6 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Labs.Checks.Modal;
 
 namespace KafkaQuiz.Labs.Checks;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Checks;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs;
 using static KafkaQuiz.Labs.Checks.Modal;
 
 namespace KafkaQuiz.Labs.Checks;

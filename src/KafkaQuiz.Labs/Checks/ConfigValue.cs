@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Checks;
 

@@ -1,7 +1,5 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 using KafkaQuiz.Labs.Components;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 using static KafkaQuiz.Labs.Checks.Modal;
 

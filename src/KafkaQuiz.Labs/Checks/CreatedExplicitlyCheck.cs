@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 using static KafkaQuiz.Labs.Checks.Modal;
 

@@ -1,9 +1,6 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Kinds;
 using KafkaQuiz.Labs.Collecting;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

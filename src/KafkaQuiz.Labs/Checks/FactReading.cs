@@ -1,8 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks.Measuring;
 using KafkaQuiz.Labs.Collecting;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 
 namespace KafkaQuiz.Labs.Checks;

@@ -1,8 +1,6 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Rules;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Acls;
 using static KafkaQuiz.Labs.Checks.Modal;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Labs.Checks.Modal;
 
 namespace KafkaQuiz.Labs.Checks;

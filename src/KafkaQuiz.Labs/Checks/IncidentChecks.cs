@@ -1,7 +1,6 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

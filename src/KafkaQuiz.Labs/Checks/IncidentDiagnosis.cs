@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Incidents;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

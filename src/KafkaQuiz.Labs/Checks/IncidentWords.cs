@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Incidents;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

@@ -1,9 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 using static KafkaQuiz.Labs.Checks.Modal;
 

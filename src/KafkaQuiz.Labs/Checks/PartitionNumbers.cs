@@ -1,6 +1,4 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

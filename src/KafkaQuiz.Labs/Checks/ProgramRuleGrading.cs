@@ -1,9 +1,6 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Labs.Programs.Exercises;
 

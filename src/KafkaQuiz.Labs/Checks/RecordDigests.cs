@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using KafkaQuiz.Labs.Checks.Measuring;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 
 namespace KafkaQuiz.Labs.Checks;

@@ -1,7 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 using static KafkaQuiz.Labs.Checks.Modal;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 
 namespace KafkaQuiz.Labs.Checks;

@@ -1,6 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Checks;
 

@@ -1,10 +1,7 @@
 using Avro;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Decoding;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 using static KafkaQuiz.Labs.Checks.Modal;
 

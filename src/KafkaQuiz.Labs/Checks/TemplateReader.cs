@@ -1,7 +1,6 @@
 using System.Text;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Korean;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Checks;
 

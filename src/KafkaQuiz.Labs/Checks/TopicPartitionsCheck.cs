@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 using static KafkaQuiz.Labs.Checks.Modal;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Labs.Checks.Modal;
 
 namespace KafkaQuiz.Labs.Checks;

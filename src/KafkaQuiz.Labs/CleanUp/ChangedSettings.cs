@@ -1,7 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.CleanUp;
 
 /// <summary>

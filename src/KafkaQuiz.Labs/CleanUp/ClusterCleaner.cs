@@ -1,7 +1,6 @@
 using KafkaQuiz.Basics;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;

@@ -1,6 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.CleanUp;
 
 /// <summary>A lab session whose traces are looked for.</summary>

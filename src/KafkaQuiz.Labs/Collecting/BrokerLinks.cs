@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 

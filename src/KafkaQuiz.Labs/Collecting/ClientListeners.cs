@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Collecting;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Misnamed;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Labs.Verdicts;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;

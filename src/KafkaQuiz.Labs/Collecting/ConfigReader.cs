@@ -1,6 +1,5 @@
 using KafkaQuiz.Basics;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,7 +1,5 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Labs.Collecting;

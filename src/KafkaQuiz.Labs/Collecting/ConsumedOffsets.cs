@@ -1,5 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Collecting;
 
 /// <summary>The offsets of one partition that a group's consumers have passed over with their commits. A reset passes over none.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Programs;
 
 namespace KafkaQuiz.Labs.Collecting;

@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Security.Authentication;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Client;
 
 namespace KafkaQuiz.Labs.Collecting;

@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Content.Labs.Rules;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 

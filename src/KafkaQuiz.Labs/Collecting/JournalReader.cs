@@ -1,5 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Collecting;
 
 /// <summary>What a practice cluster wrote down; of any other cluster it is seen that it writes nothing down.</summary>

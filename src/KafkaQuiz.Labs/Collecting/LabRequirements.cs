@@ -1,9 +1,6 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Client;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Collecting;
 
 /// <summary>Reads a practice cluster's users and ACLs. The protocol would tell neither the super users nor who has logged in.</summary>

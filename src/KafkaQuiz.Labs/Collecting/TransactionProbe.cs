@@ -1,5 +1,4 @@
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Labs.Collecting;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 
 namespace KafkaQuiz.Labs.Components;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 
 namespace KafkaQuiz.Labs.Components;

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using Avro;
 using KafkaQuiz.Labs.Decoding;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 
 namespace KafkaQuiz.Labs.Components;

@@ -6,7 +6,6 @@ using System.Text.Json;
 using System.Text.Unicode;
 using Avro;
 using Avro.IO;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Decoding;
 

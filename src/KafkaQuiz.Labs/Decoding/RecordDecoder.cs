@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Text;
 using System.Text.Unicode;
 using Avro;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Labs.Decoding;

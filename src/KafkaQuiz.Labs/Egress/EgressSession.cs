@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Egress;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Egress;
 
 /// <summary>A cluster that cannot be seen, where there is no evidence to say it in.</summary>

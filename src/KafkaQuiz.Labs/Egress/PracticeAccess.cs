@@ -1,6 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Egress;
 
 /// <summary>The grader's privileges on one practice machine. Its text form does not show the key.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-
 namespace KafkaQuiz.Labs.Evidence;
 
 /// <summary>

@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Labs.Checks.Kinds;
 using KafkaQuiz.Labs.Collecting;

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Labs.Evidence;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Basics;
 using KafkaQuiz.Labs.Collecting;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Misnamed;
 

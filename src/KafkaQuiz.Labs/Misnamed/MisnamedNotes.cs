@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 using KafkaQuiz.Labs.Verdicts;

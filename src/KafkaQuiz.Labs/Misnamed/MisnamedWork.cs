@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Scoring;
 using KafkaQuiz.Labs.Verdicts;
 

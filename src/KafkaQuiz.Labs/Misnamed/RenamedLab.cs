@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 
 namespace KafkaQuiz.Labs.Misnamed;

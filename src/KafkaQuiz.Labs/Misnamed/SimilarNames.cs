@@ -1,8 +1,6 @@
 using System.Runtime.CompilerServices;
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Misnamed;
 

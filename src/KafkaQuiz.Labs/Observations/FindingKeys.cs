@@ -1,8 +1,6 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Measuring;
 
 namespace KafkaQuiz.Labs.Observations;

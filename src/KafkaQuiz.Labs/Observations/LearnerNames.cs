@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Observations;
 

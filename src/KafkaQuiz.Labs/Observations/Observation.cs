@@ -3,9 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 
 namespace KafkaQuiz.Labs.Observations;

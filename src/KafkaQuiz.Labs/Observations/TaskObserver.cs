@@ -1,6 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Kinds;
 using KafkaQuiz.Labs.Checks.Measuring;

@@ -1,6 +1,4 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Observations;
 

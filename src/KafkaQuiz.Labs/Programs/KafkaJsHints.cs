@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Programs;
 

@@ -1,6 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
 
 namespace KafkaQuiz.Labs.Programs;

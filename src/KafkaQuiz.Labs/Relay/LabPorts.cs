@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Egress;
 
 namespace KafkaQuiz.Labs.Relay;

@@ -4,7 +4,6 @@ using System.Text;
 using System.Threading.Channels;
 using KafkaQuiz.Basics;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Relay;
 

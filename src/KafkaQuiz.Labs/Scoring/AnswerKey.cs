@@ -1,6 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
-
 namespace KafkaQuiz.Labs.Scoring;
 
 /// <summary>Judges one answer by the checks that are about it, although a task may grade several together.</summary>

@@ -1,6 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Scoring;
 
 /// <summary>

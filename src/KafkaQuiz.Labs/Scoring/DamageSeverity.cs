@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Scoring;
 

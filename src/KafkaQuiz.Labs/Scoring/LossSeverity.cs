@@ -1,7 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Scoring;
 
 /// <summary>How much of the data that a cap with <c>loss</c> guards is gone: from 0 for one record to 1 for all of a topic's.</summary>

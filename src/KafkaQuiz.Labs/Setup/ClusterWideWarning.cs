@@ -1,7 +1,5 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Setup;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Egress;

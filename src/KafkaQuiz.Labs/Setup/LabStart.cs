@@ -1,7 +1,4 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Steps;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Setup;
 

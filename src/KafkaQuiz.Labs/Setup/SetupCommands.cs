@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 
 namespace KafkaQuiz.Labs.Setup;

@@ -4,7 +4,6 @@ using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Collecting;
 using KafkaQuiz.Labs.Decoding;
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,8 +1,6 @@
 using Avro;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Decoding;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Tallies;
 

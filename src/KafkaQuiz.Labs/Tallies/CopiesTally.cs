@@ -1,6 +1,5 @@
 using System.Collections;
 using KafkaQuiz.Content.Labs.Steps;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Tallies;
 

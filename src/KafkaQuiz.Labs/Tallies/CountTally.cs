@@ -1,7 +1,6 @@
 using System.Text;
 using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Decoding;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Labs.Tallies;

@@ -2,9 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Decoding;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Tallies;
 

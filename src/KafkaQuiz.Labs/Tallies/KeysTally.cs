@@ -1,5 +1,3 @@
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Tallies;
 
 /// <summary>Remembers the first partition of each key, and whether another was seen.</summary>

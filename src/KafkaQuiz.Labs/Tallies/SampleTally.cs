@@ -1,5 +1,4 @@
 using KafkaQuiz.Labs.Components;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Tallies;
 

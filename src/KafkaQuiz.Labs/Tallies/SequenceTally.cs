@@ -1,6 +1,5 @@
 using System.Collections;
 using System.Globalization;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Tallies;
 

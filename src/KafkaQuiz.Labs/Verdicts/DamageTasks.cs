@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Incidents;
 
 namespace KafkaQuiz.Labs.Verdicts;

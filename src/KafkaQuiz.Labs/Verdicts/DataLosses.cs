@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Scoring;

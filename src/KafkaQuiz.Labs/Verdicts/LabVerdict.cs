@@ -1,7 +1,6 @@
 using System.Text.Json.Serialization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Scoring;
 
 namespace KafkaQuiz.Labs.Verdicts;

@@ -1,6 +1,4 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Misnamed;
 using KafkaQuiz.Labs.Observations;
 using KafkaQuiz.Labs.Scoring;

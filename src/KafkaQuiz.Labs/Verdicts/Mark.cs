@@ -1,6 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Verdicts;
 

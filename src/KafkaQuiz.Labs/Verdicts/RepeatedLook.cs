@@ -1,6 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
-
 namespace KafkaQuiz.Labs.Verdicts;
 
 /// <summary>Foresees the look that would follow one which remembered something, on a cluster that stays as it is.</summary>

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Verdicts;
 

@@ -5,7 +5,6 @@ using KafkaQuiz.Practice.Replication;
 using KafkaQuiz.Practice.Security.Access;
 using KafkaQuiz.Practice.Topics;
 using KafkaQuiz.Practice.Transactions;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

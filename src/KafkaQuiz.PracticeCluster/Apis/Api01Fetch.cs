@@ -3,7 +3,6 @@ using KafkaQuiz.Practice.Loop;
 using KafkaQuiz.Practice.Metrics;
 using KafkaQuiz.Practice.Security.Access;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

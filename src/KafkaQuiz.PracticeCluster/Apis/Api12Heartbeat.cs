@@ -2,7 +2,6 @@ using KafkaQuiz.Practice.Groups;
 using KafkaQuiz.Practice.Groups.Classic;
 using KafkaQuiz.Practice.Groups.Consumer;
 using KafkaQuiz.Practice.Security.Access;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Practice.Controller;
 using KafkaQuiz.Practice.Security.Access;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Client;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Security.Access;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

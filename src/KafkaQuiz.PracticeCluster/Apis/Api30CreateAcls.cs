@@ -2,7 +2,6 @@ using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Security;
 using KafkaQuiz.Practice.Security.Access;
 using KafkaQuiz.Practice.Security.Acls;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Security.Access;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Practice.Groups.Consumer;
 using KafkaQuiz.Practice.Groups.Consumer.Assignors;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Security.Access;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using KafkaQuiz.Practice.Security.Access;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Apis;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Loop;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Apis;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Apis;
 
 /// <summary>Recognises the requests with which a grader reads a cluster. They are not the learner's work, and must not wake it.</summary>

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Apis;

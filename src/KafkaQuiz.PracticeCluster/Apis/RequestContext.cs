@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Practice.Security;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 
 namespace KafkaQuiz.Practice.Apis;

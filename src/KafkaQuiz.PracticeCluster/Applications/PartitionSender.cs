@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Applications;

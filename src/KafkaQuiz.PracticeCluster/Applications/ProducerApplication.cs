@@ -1,7 +1,6 @@
 using System.Text;
 using KafkaQuiz.Practice.Sleep;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Applications;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Applications;
 
 /// <summary>The settings of a producer application that have an effect. The defaults are those of the Java client.</summary>

@@ -4,7 +4,6 @@ using KafkaQuiz.Practice.Journals;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Security;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Applications;

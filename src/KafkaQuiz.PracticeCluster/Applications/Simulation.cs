@@ -4,7 +4,6 @@ using KafkaQuiz.Practice.Groups;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Sleep;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Applications;
 

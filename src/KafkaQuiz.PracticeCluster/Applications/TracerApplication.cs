@@ -1,5 +1,4 @@
 using System.Text;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Applications;

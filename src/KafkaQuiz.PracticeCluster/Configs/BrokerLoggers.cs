@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Sleep;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Configs;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Configs;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Configs;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Controller;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 
 namespace KafkaQuiz.Practice.Configs;

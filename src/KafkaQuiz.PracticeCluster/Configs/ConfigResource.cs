@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Security.Access;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 
 namespace KafkaQuiz.Practice.Configs;

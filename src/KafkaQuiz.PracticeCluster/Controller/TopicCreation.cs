@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Controller;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Groups.Classic;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Groups;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Groups;
 
 /// <summary>A coordinator refuses a request. Nothing has changed when it is thrown.</summary>

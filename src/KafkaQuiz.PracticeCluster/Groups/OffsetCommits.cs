@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Groups.Classic;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Groups;
 

@@ -8,7 +8,6 @@ using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Practice.Security;
 using KafkaQuiz.Practice.Security.Sasl;
-using KafkaQuiz.Protocol;
 using Microsoft.AspNetCore.Connections;
 
 namespace KafkaQuiz.Practice.Network;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Logs;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Network;
 

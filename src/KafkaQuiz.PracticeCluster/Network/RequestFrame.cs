@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Nodes;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Network;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Configs;
 using KafkaQuiz.Practice.Controller;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Network;

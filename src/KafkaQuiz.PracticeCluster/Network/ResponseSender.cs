@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Net.Sockets;
-using KafkaQuiz.Protocol;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
 

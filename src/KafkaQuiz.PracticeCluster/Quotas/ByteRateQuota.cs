@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Apis;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Quotas;
 

@@ -3,7 +3,6 @@ using System.Text;
 using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Network;
 using KafkaQuiz.Practice.Nodes;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Remote;

@@ -2,7 +2,6 @@ using KafkaQuiz.Practice.Controller;
 using KafkaQuiz.Practice.Logs;
 using KafkaQuiz.Practice.Metrics;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Replication;
 

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Security;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Logs;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Snapshots;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Logs;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Topics;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Topics;
 
 /// <summary>A client that knows an older epoch is fenced, one that knows a newer has better metadata than we (KIP-320).</summary>

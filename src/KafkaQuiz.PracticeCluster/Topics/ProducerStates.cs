@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Logs;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Sleep;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Topics;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Practice.Configs;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Topics;
 

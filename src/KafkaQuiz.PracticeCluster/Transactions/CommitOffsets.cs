@@ -2,7 +2,6 @@ using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Groups;
 using KafkaQuiz.Practice.Replication;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Transactions;

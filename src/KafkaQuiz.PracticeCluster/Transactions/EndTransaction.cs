@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Transactions;
 
 /// <summary>A transaction is committed or aborted: the decision is written, then the markers (TransactionCoordinator.endTransaction). Only on the loop.</summary>

@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Nodes;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Transactions;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Groups;
 using KafkaQuiz.Practice.Replication;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Transactions;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Practice.Groups;
 using KafkaQuiz.Practice.Loop;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Transactions;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Practice.Controller;
 using KafkaQuiz.Practice.Groups;
 using KafkaQuiz.Practice.Replication;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Transactions;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Practice.Loop;
 using KafkaQuiz.Practice.Network;
 using KafkaQuiz.Practice.Topics;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Transactions;
 

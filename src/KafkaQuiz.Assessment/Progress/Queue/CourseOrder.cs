@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
 using KafkaQuiz.Content.Labs;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-
 namespace KafkaQuiz.Assessment.Progress.Queue;
 
 /// <summary>

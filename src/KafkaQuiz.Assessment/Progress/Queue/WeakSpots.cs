@@ -1,6 +1,4 @@
 using KafkaQuiz.Assessment.Drawing;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Progress.Queue;
 

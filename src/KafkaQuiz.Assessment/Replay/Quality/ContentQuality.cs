@@ -1,4 +1,3 @@
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
 
 namespace KafkaQuiz.Assessment.Replay.Quality;

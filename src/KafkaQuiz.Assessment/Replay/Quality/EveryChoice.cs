@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Replay.Quality;

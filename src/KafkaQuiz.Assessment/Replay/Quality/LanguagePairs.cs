@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Glossaries;
-using KafkaQuiz.Content.Questions;
 
 namespace KafkaQuiz.Assessment.Replay.Quality;
 

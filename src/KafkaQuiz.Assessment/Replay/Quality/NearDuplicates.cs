@@ -1,6 +1,3 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Questions;
-
 namespace KafkaQuiz.Assessment.Replay.Quality;
 
 /// <summary>Two questions that say almost the same are one question asked twice.</summary>

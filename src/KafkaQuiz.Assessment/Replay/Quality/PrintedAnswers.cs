@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Expressions;
-using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 
 namespace KafkaQuiz.Assessment.Replay.Quality;

@@ -1,7 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Decoding;

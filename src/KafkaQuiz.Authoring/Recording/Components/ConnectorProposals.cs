@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Authoring.Recording.CheckParts;

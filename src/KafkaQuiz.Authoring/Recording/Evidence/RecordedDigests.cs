@@ -1,5 +1,4 @@
 using KafkaQuiz.Authoring.Recording.Components;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Components;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;

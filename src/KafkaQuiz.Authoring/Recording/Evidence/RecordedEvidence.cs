@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 using KafkaQuiz.Authoring.Recording.Components;
 using KafkaQuiz.Authoring.Recording.Logins;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Authoring.Recording.Evidence;

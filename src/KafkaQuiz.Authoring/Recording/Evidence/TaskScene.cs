@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Authoring.Recording.Evidence.RecordedEvidence;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Tallies;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Acls;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Authoring.Drafts;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Practice.Security.Sasl;
 using KafkaQuiz.Protocol.Acls;

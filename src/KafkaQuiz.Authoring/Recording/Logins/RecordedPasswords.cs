@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Steps;
 using KafkaQuiz.Labs.Evidence;
 using static KafkaQuiz.Authoring.Recording.LabSyntax;

@@ -1,7 +1,5 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Practice.Security.Sasl;
 using KafkaQuiz.Workbench;
 

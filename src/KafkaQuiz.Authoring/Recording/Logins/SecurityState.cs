@@ -1,6 +1,5 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol.Acls;
 

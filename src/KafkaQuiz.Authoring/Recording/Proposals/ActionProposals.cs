@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
 using static KafkaQuiz.Authoring.Recording.CheckParts;

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Recording.Texts;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
 using static KafkaQuiz.Authoring.Recording.CheckParts;
 
 namespace KafkaQuiz.Authoring.Recording.Proposals;

@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Texts;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using static KafkaQuiz.Authoring.Recording.CheckParts;
 using static KafkaQuiz.Authoring.Recording.LabSyntax;

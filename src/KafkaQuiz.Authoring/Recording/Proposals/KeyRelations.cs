@@ -1,7 +1,6 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Texts;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Checks;
 using static KafkaQuiz.Authoring.Recording.CheckParts;
 

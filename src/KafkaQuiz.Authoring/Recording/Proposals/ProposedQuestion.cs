@@ -1,7 +1,5 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording.Evidence;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using static KafkaQuiz.Authoring.Recording.LabSyntax;
 
 namespace KafkaQuiz.Authoring.Recording.Proposals;

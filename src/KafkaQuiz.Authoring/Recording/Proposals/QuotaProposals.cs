@@ -1,6 +1,4 @@
 using KafkaQuiz.Authoring.Recording.Texts;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;

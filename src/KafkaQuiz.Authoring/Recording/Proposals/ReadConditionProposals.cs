@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Basics;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Checks;
 using static KafkaQuiz.Authoring.Recording.CheckParts;
 using static KafkaQuiz.Authoring.Recording.LabSyntax;

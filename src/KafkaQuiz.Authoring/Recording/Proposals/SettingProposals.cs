@@ -1,6 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
 using static KafkaQuiz.Authoring.Recording.CheckParts;
 using static KafkaQuiz.Authoring.Recording.LabSyntax;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Texts;
-using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using static KafkaQuiz.Authoring.Recording.CheckParts;
 

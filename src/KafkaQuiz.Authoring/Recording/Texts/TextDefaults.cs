@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Recording.Evidence;
 using KafkaQuiz.Authoring.Recording.Proposals;
-using KafkaQuiz.Content;
 
 namespace KafkaQuiz.Authoring.Recording.Texts;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Authoring.Recording.Proposals;
-using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Checks;
 
 namespace KafkaQuiz.Authoring.Recording.Texts;

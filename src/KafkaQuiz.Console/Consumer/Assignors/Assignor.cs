@@ -1,5 +1,3 @@
-using KafkaQuiz.Console.Java;
-
 namespace KafkaQuiz.Console.Consumer.Assignors;
 
 /// <summary>A member of a classic group, as its leader sees it.</summary>

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs.Checks;

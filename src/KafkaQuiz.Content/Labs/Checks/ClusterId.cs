@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>cluster-id: { same-as-start: true }</c>: whether the cluster is the one of the lab's start: storage formatted anew has another id.</summary>

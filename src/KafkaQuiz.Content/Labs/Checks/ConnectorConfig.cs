@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>connector-config: { connector, config-topic, settings }</c>: the current settings of a connector.</summary>

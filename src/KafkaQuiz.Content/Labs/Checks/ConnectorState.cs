@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>connector-state: { connector, status-topic, is, tasks, cause }</c>: what Kafka Connect last reported.</summary>

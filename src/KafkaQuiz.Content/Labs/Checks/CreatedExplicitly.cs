@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>created-explicitly: { topic }</c>: the topic exists, and was not auto-created for a producer or consumer.</summary>

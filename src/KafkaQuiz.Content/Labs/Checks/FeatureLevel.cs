@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>feature-level: { feature, at-least }</c>: finalized level of a feature (<c>metadata.version</c>, <c>kraft.version</c>, …); 0 where it is not finalized (KIP-584).</summary>

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Rules;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs.Checks;

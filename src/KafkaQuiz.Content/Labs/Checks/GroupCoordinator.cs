@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>group-coordinator: { group, broker, same-as-start }</c>: the broker that coordinates the group.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>group-exists: { group }</c>: the cluster knows the group: it has members, or has committed.</summary>

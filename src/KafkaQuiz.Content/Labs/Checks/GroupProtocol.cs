@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>group-protocol: { group, equals }</c>: the assignor that the group settled on: <c>range</c>, <c>roundrobin</c>, <c>cooperative-sticky</c>, <c>uniform</c>, …</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>group-type: { group, is }</c>: <c>classic</c>, or <c>consumer</c> for the protocol of KIP-848.</summary>

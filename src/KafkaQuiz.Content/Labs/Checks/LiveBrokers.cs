@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>live-brokers: { include, exclude, exactly }</c>: which brokers are live, by id: one or a list.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>logged-in: { user }</c>: a client has logged in with a SCRAM password that the user still has.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>partition-leader: { topic, partition, exists, broker, same-as-start }</c>: the leader of the partition, or of every partition where it is left out.</summary>

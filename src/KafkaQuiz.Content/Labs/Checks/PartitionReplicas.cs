@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>partition-replicas: { topic, partition, brokers, ordered }</c>: the replicas are on exactly these brokers.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>preferred-leaders: { topic }</c>: every partition is led by its preferred replica, the first of its assignment. One topic or a list.</summary>

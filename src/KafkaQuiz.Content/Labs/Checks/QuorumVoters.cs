@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>quorum-voters: { apart, current, equals }</c>: the voters of the controller quorum.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>replica-moved: { topic, partition, broker }</c>: the replica lies in another log directory of the broker than at the lab's start, and its move has ended.</summary>

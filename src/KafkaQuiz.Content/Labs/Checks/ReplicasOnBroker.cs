@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>replicas-on-broker: { topic, broker, equals }</c>: how many partitions of the topic, or of several, have a replica on the broker.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>same-topic: { topic }</c>: the topic is the one of the lab's start: neither deleted nor made again (its id is the same).</summary>

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Steps;
-using KafkaQuiz.Content.Shapes;
 
 namespace KafkaQuiz.Content.Labs.Checks;
 

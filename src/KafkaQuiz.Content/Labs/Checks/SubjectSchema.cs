@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>subject-schema: { subject, schemas-topic, version, fields, defaults, compatible }</c>: a registered Avro schema.</summary>

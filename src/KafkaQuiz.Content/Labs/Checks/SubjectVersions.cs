@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>subject-versions: { subject, schemas-topic, at-least }</c>: the number of versions that are not deleted.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>topic-created: { topic }</c>: the topic is there, and was not at the lab's start (or was another one of the same name).</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>topic-deleted: { topic }</c>: the topic was there at the lab's start, and now none of that name is.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Checks;
 
 /// <summary><c>transaction-state: { id, is }</c>: state of the transactional id at its coordinator; one or a list.</summary>

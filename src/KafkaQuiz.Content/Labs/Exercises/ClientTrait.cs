@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Content.Shapes;
 
 namespace KafkaQuiz.Content.Labs.Exercises;
 

@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Labs.Exercises;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Steps;
 
 /// <summary><c>commit: { group, topic, partition, offset }</c>: an application commits an offset without having read anything.</summary>

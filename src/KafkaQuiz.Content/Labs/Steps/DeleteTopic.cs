@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Steps;
 
 /// <summary><c>delete-topic: { topic }</c>.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Steps;
 
 /// <summary><c>interrupt: 2</c>: Ctrl+C for a background command, once the consumers have read all there is.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Shapes;
-
 namespace KafkaQuiz.Content.Labs.Steps;
 
 /// <summary><c>file: { path, text }</c>: a file of the learner's that a following console step reads. The path is relative to where the console begins.</summary>

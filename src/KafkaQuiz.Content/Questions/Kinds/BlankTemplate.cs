@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Expressions;
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Questions.Kinds;

@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Questions.Kinds;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Questions.Kinds;

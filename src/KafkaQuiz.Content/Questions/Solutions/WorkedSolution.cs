@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using KafkaQuiz.Content.Expressions;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 
 namespace KafkaQuiz.Content.Questions.Solutions;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Incidents;
 using KafkaQuiz.Labs.Verdicts;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 
 namespace KafkaQuiz.Labs.Checks.Kinds;

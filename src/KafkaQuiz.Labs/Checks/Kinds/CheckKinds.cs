@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Incidents;
 
 namespace KafkaQuiz.Labs.Checks.Kinds;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-
 namespace KafkaQuiz.Labs.Checks.Kinds;
 
 /// <summary>Whether a check can earn partial credit.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-
 namespace KafkaQuiz.Labs.Checks.Kinds;
 
 /// <summary>A fact that a kind of check observes, and that a task may ask for.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
-
 namespace KafkaQuiz.Labs.Checks.Kinds;
 
 /// <summary>Checks that are made of others. Their parts have the needs, subjects and goals.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Verdicts;
 
 namespace KafkaQuiz.Labs.Checks.Kinds;

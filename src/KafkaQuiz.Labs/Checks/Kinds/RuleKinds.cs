@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Rules;
 
 namespace KafkaQuiz.Labs.Checks.Kinds;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
-
 namespace KafkaQuiz.Labs.Checks.Kinds;
 
 /// <summary>Checks of users and their permissions.</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Labs.Checks.Measuring;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-
 namespace KafkaQuiz.Labs.Checks.Measuring;
 
 /// <summary>What a measured value must be.</summary>

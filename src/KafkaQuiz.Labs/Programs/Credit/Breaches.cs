@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
-
 namespace KafkaQuiz.Labs.Programs.Credit;
 
 /// <summary>One place at which a run breaks a rule.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Scoring;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Labs.Programs.Exercises;

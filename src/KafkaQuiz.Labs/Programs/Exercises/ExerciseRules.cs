@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Exercises;
 
 namespace KafkaQuiz.Labs.Programs.Exercises;

@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Kinds;
 using KafkaQuiz.Labs.Verdicts;
 

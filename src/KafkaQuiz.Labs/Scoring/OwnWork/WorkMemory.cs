@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Scoring.OwnWork;
 

@@ -1,8 +1,5 @@
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Collecting;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Verdicts.Rendering;
 

@@ -1,10 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
 using KafkaQuiz.Labs.Checks.Kinds;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Verdicts.Rendering;
 

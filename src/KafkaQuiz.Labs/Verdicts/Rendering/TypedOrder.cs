@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Steps;
 
 namespace KafkaQuiz.Labs.Verdicts.Rendering;

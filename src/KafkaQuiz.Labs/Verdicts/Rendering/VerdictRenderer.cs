@@ -1,9 +1,6 @@
 using System.Runtime.CompilerServices;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Labs.Checks;
-using KafkaQuiz.Labs.Evidence;
 
 namespace KafkaQuiz.Labs.Verdicts.Rendering;
 

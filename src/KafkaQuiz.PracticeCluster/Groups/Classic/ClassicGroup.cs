@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Groups.Classic;
 
 /// <summary>

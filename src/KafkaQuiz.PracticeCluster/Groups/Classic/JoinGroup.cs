@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Apis;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Groups.Classic;

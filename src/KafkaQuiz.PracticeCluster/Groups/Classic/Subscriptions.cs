@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Groups.Classic;

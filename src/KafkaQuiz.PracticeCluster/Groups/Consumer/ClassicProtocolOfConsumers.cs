@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Groups.Classic;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Acls;
 using KafkaQuiz.Protocol.Messages;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Groups.Consumer.Regexes;
-using KafkaQuiz.Protocol;
 
 namespace KafkaQuiz.Practice.Groups.Consumer;
 

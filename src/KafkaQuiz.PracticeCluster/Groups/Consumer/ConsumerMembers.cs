@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Groups.Consumer;
 
 /// <summary>Who may be a member, and which requests of one are taken.</summary>

@@ -1,6 +1,5 @@
 using KafkaQuiz.Practice.Groups.Classic;
 using KafkaQuiz.Practice.Nodes;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Groups.Consumer;

@@ -2,7 +2,6 @@ using KafkaQuiz.Practice.Apis;
 using KafkaQuiz.Practice.Network;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Practice.Security.Access;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Security.Sasl;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice.Sleep;
-using KafkaQuiz.Protocol;
 using KafkaQuiz.Protocol.Messages;
 
 namespace KafkaQuiz.Practice.Security.Sasl;

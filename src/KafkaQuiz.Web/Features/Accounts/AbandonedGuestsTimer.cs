@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Accounts;

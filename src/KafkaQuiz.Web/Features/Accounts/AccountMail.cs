@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Accounts.Administration;
 using KafkaQuiz.Web.Features.Accounts.Mailing;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Platform.Mail;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Administration;
 using KafkaQuiz.Web.Features.Accounts.Mailing;
@@ -12,7 +11,6 @@ using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Features.Accounts.SingleSignOn;
 using KafkaQuiz.Web.Features.Accounts.Tokens;
 using KafkaQuiz.Web.Features.Accounts.TwoFactor;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;

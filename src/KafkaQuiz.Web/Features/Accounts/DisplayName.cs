@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using KafkaQuiz.Content.Korean;
 using KafkaQuiz.Data.Accounts;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts;
 

@@ -3,7 +3,6 @@ using System.Text;
 using KafkaQuiz.Content.Korean;
 using KafkaQuiz.Data.Accounts;
 using Microsoft.AspNetCore.Identity;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts;
 

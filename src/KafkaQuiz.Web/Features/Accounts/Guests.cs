@@ -1,9 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using Microsoft.AspNetCore.Identity;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts;
 

@@ -1,10 +1,8 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts;
 

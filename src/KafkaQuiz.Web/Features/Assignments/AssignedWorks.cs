@@ -1,11 +1,8 @@
 using KafkaQuiz.Assessment.Assignments;
 using KafkaQuiz.Assessment.Plans;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -1,7 +1,4 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Exams;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

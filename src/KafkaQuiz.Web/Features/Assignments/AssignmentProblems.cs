@@ -1,15 +1,11 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Exams;
 using KafkaQuiz.Web.Features.Exams.Releases;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -2,10 +2,8 @@ using System.Globalization;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

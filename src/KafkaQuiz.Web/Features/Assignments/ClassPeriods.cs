@@ -1,6 +1,3 @@
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Assignments;
 
 /// <summary>The periods by which pages group assignments: weeks, or days in a workshop.</summary>

@@ -1,14 +1,11 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

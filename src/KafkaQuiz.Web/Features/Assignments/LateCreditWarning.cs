@@ -1,6 +1,3 @@
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Assignments;
 
 /// <summary>Late credit that an assignment's dates keep from applying. It is saved, since a program may send the dates later.</summary>

@@ -1,12 +1,8 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Exams.Outages;
 using KafkaQuiz.Web.Features.Exams.Releases;
 using KafkaQuiz.Web.Features.Quizzes;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Assessment.Drawing;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Classes;

@@ -1,10 +1,8 @@
 using System.Globalization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Exams;
 using KafkaQuiz.Web.Features.Quizzes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -1,7 +1,5 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Platform.Layout;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

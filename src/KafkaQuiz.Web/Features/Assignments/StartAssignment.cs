@@ -1,7 +1,6 @@
 using System.Net;
 using System.Security.Claims;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
@@ -12,7 +11,6 @@ using KafkaQuiz.Web.Features.Exams.Retakes;
 using KafkaQuiz.Web.Features.Exams.Rooms;
 using KafkaQuiz.Web.Features.Exams.Sittings;
 using KafkaQuiz.Web.Features.Quizzes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -1,7 +1,4 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Plans;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Assignments;
 

@@ -1,7 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-
 namespace KafkaQuiz.Web.Features.Assignments;
 
 internal static class Workshops

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Features.Classes;
 
 /// <summary>What came of a use case: its result, what is wrong with the form, or that its subject is missing.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Writing;
 
 namespace KafkaQuiz.Web.Features.Classes;

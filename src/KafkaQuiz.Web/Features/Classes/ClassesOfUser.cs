@@ -1,11 +1,8 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes;
 

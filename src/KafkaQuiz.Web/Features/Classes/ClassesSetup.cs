@@ -30,7 +30,6 @@ using KafkaQuiz.Web.Features.Grades.Totals.Pages;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
 using KafkaQuiz.Web.Features.Teaching.Inbox;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 
 namespace KafkaQuiz.Web.Features.Classes;

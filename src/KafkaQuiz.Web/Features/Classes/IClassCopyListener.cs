@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Classes;
 
 /// <summary>A class that is being copied for the next term.</summary>

@@ -1,13 +1,9 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes;
 

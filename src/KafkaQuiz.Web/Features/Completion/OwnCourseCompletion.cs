@@ -1,12 +1,9 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Completion.Recording;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Writing;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Course;
 

@@ -2,7 +2,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Course;
 

@@ -5,7 +5,6 @@ using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Course;
 

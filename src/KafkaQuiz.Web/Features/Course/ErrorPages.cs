@@ -1,7 +1,6 @@
 using KafkaQuiz.Content.Errors;
 using KafkaQuiz.Web.Platform.Host.Paths;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Course;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Course;
 

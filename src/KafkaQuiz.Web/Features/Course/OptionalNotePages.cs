@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Notes;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Course;
 

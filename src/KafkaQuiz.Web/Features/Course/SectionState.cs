@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Course;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Course;
 

@@ -1,9 +1,7 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 
 namespace KafkaQuiz.Web.Features.Grades;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 
 namespace KafkaQuiz.Web.Features.Grades;

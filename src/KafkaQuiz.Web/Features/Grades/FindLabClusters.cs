@@ -1,10 +1,7 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

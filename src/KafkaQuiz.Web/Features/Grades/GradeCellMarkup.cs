@@ -1,5 +1,4 @@
 using System.Text;
-using KafkaQuiz.Data.Classes;
 using Microsoft.AspNetCore.Components;
 
 namespace KafkaQuiz.Web.Features.Grades;

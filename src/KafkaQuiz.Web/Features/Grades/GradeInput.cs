@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Totals;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

@@ -1,8 +1,6 @@
 using System.Globalization;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Grades;
 using KafkaQuiz.Sheets.Rosters;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

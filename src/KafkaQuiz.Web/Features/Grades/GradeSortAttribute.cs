@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Platform.Api;
 using Microsoft.OpenApi;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

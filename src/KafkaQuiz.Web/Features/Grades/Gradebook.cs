@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;

@@ -1,6 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Sheets.Rosters;
@@ -10,8 +8,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Grades;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

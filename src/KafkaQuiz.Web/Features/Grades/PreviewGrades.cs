@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Grades;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Assignments;
@@ -10,8 +8,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Uploads;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

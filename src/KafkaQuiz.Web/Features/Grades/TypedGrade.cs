@@ -1,8 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades;
 

@@ -12,8 +12,6 @@ using KafkaQuiz.Web.Features.Grades.Appeals;
 using KafkaQuiz.Web.Features.Grades.Regrades;
 using KafkaQuiz.Web.Features.Teaching.Inbox;
 using KafkaQuiz.Web.Features.Teaching.Today;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Home;
 

@@ -3,13 +3,11 @@ using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Home.Reviews;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Home;
 

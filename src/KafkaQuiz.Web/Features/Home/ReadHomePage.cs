@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Home.Reviews;
 using KafkaQuiz.Web.Features.Insights.Levels;
 using KafkaQuiz.Web.Features.Teaching.Today;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Home;
 

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Classes.Enrolment;

@@ -1,11 +1,8 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Rules;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
@@ -20,7 +19,6 @@ using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Labs.WorkLogs;
 using KafkaQuiz.Web.Platform.Events;
 using KafkaQuiz.Workbench.Incidents;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
 

@@ -16,7 +16,6 @@ using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Labs.WorkLogs;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 using KafkaQuiz.Web.Platform.Operations;
 using KafkaQuiz.Workbench.Saving;

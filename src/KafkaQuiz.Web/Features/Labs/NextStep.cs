@@ -2,11 +2,9 @@ using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Clusters;
-using Microsoft.EntityFrameworkCore;
 using CourseStep = KafkaQuiz.Assessment.Progress.NextStep;
 
 namespace KafkaQuiz.Web.Features.Labs;

@@ -1,6 +1,4 @@
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
@@ -10,7 +8,6 @@ using KafkaQuiz.Web.Features.Labs.Exams;
 using KafkaQuiz.Web.Features.Labs.Incidents;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Watching;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs;
 

@@ -1,5 +1,3 @@
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Labs;
 
 /// <summary>Says how many tasks of a lab are done.</summary>

@@ -1,8 +1,5 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti;
 

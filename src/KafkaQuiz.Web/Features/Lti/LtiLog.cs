@@ -1,7 +1,4 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti;
 

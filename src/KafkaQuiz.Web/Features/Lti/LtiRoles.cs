@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Lti;
 
 /// <summary>Reads LTI roles. Only roles in the course count: a professor at the institution may be a learner in this course.</summary>

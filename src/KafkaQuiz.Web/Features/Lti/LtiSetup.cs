@@ -7,7 +7,6 @@ using KafkaQuiz.Web.Features.Lti.Launching;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
 using KafkaQuiz.Web.Features.Lti.Registering;
 using KafkaQuiz.Web.Features.Lti.Registering.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 
 namespace KafkaQuiz.Web.Features.Lti;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

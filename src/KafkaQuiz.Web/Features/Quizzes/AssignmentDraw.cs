@@ -1,7 +1,6 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

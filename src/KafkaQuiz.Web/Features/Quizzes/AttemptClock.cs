@@ -1,7 +1,5 @@
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Messages;
 
 namespace KafkaQuiz.Web.Features.Quizzes;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;

@@ -2,7 +2,6 @@ using KafkaQuiz.Assessment.Drawing;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -1,11 +1,9 @@
 using System.Security.Claims;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Quizzes.Pages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

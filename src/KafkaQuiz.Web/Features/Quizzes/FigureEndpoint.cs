@@ -1,8 +1,5 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Grading;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;

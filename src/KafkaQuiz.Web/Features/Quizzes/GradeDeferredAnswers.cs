@@ -1,10 +1,8 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Platform.Events;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -1,9 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -1,13 +1,10 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

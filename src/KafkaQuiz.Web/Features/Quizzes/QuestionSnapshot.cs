@@ -4,7 +4,6 @@ using System.Text.Json;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes.MockExams;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Preview;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Markdown;
 
 namespace KafkaQuiz.Web.Features.Quizzes;

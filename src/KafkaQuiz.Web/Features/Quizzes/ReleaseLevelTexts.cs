@@ -1,6 +1,3 @@
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Quizzes;
 
 /// <summary>The names of release levels in forms and in the API.</summary>

@@ -3,7 +3,6 @@ using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Data.Regrades;
 

@@ -2,13 +2,10 @@ using System.Security.Cryptography;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Course;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

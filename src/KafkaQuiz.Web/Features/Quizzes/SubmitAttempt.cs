@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

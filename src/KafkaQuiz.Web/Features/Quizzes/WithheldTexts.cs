@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -8,7 +8,6 @@ using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts.Tokens;
 using KafkaQuiz.Web.Platform.Api.Input;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.Extensions.Options;
 using JsonOptions = Microsoft.AspNetCore.Http.Json.JsonOptions;
 

@@ -1,8 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts.Tokens;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Antiforgery;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Api;
 

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Platform.Events;

@@ -1,8 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Platform.Events;
 

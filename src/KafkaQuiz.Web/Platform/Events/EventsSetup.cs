@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Events;
 

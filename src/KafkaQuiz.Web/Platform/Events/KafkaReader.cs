@@ -1,6 +1,5 @@
 using Confluent.Kafka;
 using KafkaQuiz.Data.Events;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Events;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Events;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Events;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Labs;

@@ -1,6 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Platform.Forms;
 
 internal static class FormResult

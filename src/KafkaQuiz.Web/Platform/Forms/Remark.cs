@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Korean;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Forms;
 

@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Diagnostics;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Host;
 

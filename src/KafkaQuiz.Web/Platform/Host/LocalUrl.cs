@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Platform.Host;
 
 /// <summary>Addresses that come back from a form, and must not lead to another site.</summary>

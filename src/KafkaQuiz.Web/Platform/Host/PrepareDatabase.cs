@@ -1,4 +1,3 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Operations;
 

@@ -1,6 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Localization;
 using Microsoft.AspNetCore.Mvc;
 

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Web.Features.Accounts;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Layout;
 

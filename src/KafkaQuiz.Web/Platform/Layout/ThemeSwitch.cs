@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace KafkaQuiz.Web.Platform.Layout;

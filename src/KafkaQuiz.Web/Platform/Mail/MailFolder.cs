@@ -1,5 +1,4 @@
 using System.Text;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Mail;
 

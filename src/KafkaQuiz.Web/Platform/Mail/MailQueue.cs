@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
 using MailKit.Net.Smtp;
 
 namespace KafkaQuiz.Web.Platform.Mail;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;

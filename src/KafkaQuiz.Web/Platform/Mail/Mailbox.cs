@@ -1,6 +1,4 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Mail;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Platform.Mail;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using KafkaQuiz.Web.Platform.Host;
 using MailKit.Security;
 
 namespace KafkaQuiz.Web.Platform.Mail;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Messages;
 

@@ -3,7 +3,6 @@ using System.Runtime.CompilerServices;
 using System.Security.Claims;
 using System.Text.Json;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Http.Json;
 using Microsoft.Extensions.Options;
 

@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Platform.Operations;
 

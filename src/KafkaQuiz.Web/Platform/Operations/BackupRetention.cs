@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Operations;
 

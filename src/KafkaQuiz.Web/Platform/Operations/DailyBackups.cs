@@ -1,7 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Operations;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Workbench.Saving;
 
 namespace KafkaQuiz.Web.Platform.Operations;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web.Platform.Operations;
 
 /// <summary>Work that one node does once a day for all. The first time is a quarter of an hour after the start, so that a start is not slower.</summary>

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace KafkaQuiz.Web.Platform.Operations;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Operations;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Engines;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Platform.Operations;
 

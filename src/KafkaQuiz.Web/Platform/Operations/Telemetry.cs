@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
 using OpenTelemetry.Resources;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Content.Faults;
-using KafkaQuiz.Content.Shapes;
 using KafkaQuiz.Content.Yaml;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;

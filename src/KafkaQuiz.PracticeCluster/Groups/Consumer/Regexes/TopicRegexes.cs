@@ -1,5 +1,3 @@
-using KafkaQuiz.Protocol;
-
 namespace KafkaQuiz.Practice.Groups.Consumer.Regexes;
 
 /// <summary>What a regular expression was last found to match.</summary>

@@ -3,11 +3,8 @@ using System.Globalization;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Administration;
 

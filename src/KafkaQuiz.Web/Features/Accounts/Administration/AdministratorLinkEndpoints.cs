@@ -1,7 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Accounts.Administration;
 

@@ -1,9 +1,7 @@
 using System.Data.Common;
 using System.Net;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.Administration;
 

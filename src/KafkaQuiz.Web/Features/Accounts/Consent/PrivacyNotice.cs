@@ -1,6 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Consent;
 

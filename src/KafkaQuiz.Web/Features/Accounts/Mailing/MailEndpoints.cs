@@ -1,7 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts.Profile;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace KafkaQuiz.Web.Features.Accounts.Mailing;

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Features.Accounts.Mailing;
 
 /// <summary>One-click unsubscribe from class mail (RFC 8058).</summary>

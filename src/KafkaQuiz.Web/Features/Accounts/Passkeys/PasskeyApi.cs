@@ -3,8 +3,6 @@ using System.Text.Json;
 using KafkaQuiz.Web.Features.Accounts.Profile;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 

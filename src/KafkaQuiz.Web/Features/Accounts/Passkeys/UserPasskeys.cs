@@ -1,8 +1,6 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Identity;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passkeys;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
 using Microsoft.AspNetCore.Identity;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 

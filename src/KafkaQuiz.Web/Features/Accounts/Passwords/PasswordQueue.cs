@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 

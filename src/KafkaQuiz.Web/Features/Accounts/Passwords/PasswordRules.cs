@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Accounts;
 using Microsoft.AspNetCore.Identity;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 

@@ -1,7 +1,5 @@
 using System.Data.Common;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.Passwords;
 

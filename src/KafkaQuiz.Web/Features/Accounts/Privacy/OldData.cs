@@ -1,14 +1,10 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Consent;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.Privacy;
 

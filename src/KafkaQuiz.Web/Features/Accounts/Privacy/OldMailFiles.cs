@@ -1,12 +1,8 @@
 using System.Data.Common;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Profile;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Mail;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.Privacy;
 

@@ -1,7 +1,6 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using KafkaQuiz.Web.Features.Accounts.Consent;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace KafkaQuiz.Web.Features.Accounts.Privacy;

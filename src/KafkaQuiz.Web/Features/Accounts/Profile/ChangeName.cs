@@ -1,6 +1,4 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.Profile;
 

@@ -1,11 +1,9 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
 using Microsoft.AspNetCore.Identity;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Profile;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.Profile;
 

@@ -1,5 +1,3 @@
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Accounts.Sessions;
 
 /// <summary>

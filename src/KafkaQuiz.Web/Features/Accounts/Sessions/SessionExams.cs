@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Accounts.Sessions;
 
 /// <summary>A request feature: what <see cref="RestrictedAttempt.FindCandidatesAsync"/> found when the cookie was checked.</summary>

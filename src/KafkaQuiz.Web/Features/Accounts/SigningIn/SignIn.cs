@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Identity;
 
 namespace KafkaQuiz.Web.Features.Accounts.SigningIn;

@@ -1,5 +1,3 @@
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Accounts.SigningIn;
 
 /// <summary>Why a sign-in did not succeed, and what to do. None tells whether an address has an account.</summary>

@@ -1,10 +1,7 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Administration;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Accounts.SingleSignOn;
 

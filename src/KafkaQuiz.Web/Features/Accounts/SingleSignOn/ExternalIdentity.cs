@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;
 

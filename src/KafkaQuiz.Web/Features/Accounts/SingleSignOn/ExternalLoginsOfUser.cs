@@ -1,6 +1,3 @@
-using KafkaQuiz.Data;
-using Microsoft.EntityFrameworkCore;
-
 namespace KafkaQuiz.Web.Features.Accounts.SingleSignOn;
 
 /// <summary>What a sign-in provider supplied about a user, for the export of their data.</summary>

@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using System.Text.Json;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authentication.OpenIdConnect;
 using Microsoft.AspNetCore.Identity;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Accounts.Tokens;
 

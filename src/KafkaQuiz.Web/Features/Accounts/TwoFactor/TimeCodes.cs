@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Engines;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
 using OtpNet;
 
 namespace KafkaQuiz.Web.Features.Accounts.TwoFactor;

@@ -1,6 +1,5 @@
 using System.ComponentModel.DataAnnotations;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Accounts.TwoFactor;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web.Features.Admin.Demo;
 
 /// <summary>The command line of <c>--demo</c>. The demo starts from the default settings, so none can lead it to a real system.</summary>

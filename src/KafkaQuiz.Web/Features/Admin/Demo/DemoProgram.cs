@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Admin.Demo.Pages;
 using KafkaQuiz.Web.Features.Admin.Demo.Simulation;
 using KafkaQuiz.Web.Features.Home.Visitors;
 using KafkaQuiz.Web.Features.Lti;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 

@@ -3,10 +3,8 @@ using KafkaQuiz.Web.Features.Admin.Demo.Simulation;
 using KafkaQuiz.Web.Features.Admin.Status;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Admin.Demo;
 

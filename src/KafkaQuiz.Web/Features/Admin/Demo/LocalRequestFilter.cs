@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web.Features.Admin.Demo;
 
 /// <summary>Refuses every request that a browser on this machine did not send directly.</summary>

@@ -5,7 +5,6 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts.Administration;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Admin.Rehearsal;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web.Features.Admin.Rehearsal;
 
 /// <summary>Has the code of an exam compiled before a large class starts it (docs/guides/en/operator.md, "How large").</summary>

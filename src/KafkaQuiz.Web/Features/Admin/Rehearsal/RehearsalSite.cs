@@ -7,7 +7,6 @@ using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Quizzes;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Markdown;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Identity;

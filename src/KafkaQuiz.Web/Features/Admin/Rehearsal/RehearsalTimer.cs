@@ -1,5 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Admin.Rehearsal;

@@ -1,7 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-
 namespace KafkaQuiz.Web.Features.Admin.Rehearsal;
 
 /// <summary>Finds a quiz that a large class is about to start together.</summary>

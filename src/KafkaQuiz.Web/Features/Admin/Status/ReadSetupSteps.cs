@@ -1,9 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Admin.Status;
 
 /// <summary>One step in setting up a site. It is done on a page (<c>Link</c>), or with settings of the server (<c>Variables</c>).</summary>

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Admin.Status;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Assignments;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Assignments.Counting;
 

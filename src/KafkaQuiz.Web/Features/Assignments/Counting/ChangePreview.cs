@@ -1,6 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
@@ -12,7 +10,6 @@ using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Platform.Api.Input;
 using KafkaQuiz.Web.Platform.Messages;
 using Microsoft.Net.Http.Headers;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments.Counting;
 

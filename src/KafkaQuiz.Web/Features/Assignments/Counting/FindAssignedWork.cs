@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes;
 
 namespace KafkaQuiz.Web.Features.Assignments.Counting;

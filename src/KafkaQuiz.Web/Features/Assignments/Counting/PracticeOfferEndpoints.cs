@@ -1,6 +1,4 @@
 using KafkaQuiz.Web.Features.Labs.Pages;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Assignments.Counting;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Assignments.Json;
 

@@ -1,7 +1,5 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Platform.Api.Input;
 using static KafkaQuiz.Web.Features.Assignments.Json.AssignmentApi;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments.Json;
 

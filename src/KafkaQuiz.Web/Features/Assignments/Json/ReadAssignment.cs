@@ -1,10 +1,6 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.AspNetCore.Http.HttpResults;
-using Microsoft.EntityFrameworkCore;
 using static KafkaQuiz.Web.Features.Assignments.Json.AssignmentApi;
 
 namespace KafkaQuiz.Web.Features.Assignments.Json;

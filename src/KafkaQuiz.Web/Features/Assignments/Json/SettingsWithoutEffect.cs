@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Platform.Api.Input;
 using static KafkaQuiz.Web.Features.Assignments.Json.AssignmentApi;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments.Json;
 

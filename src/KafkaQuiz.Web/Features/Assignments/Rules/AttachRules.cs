@@ -2,8 +2,6 @@ using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Rules;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Completion;
@@ -14,8 +12,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Assignments.Rules;
 

@@ -1,11 +1,9 @@
 using System.Security.Claims;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Exchange;
@@ -10,7 +9,6 @@ using KafkaQuiz.Web.Features.Authoring.Notes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Uploads;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks;
 

@@ -1,13 +1,10 @@
 using System.Security.Claims;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Banks;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks;
 

@@ -1,10 +1,7 @@
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Exchange;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks;
 

@@ -4,7 +4,6 @@ using KafkaQuiz.Content.Faults;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Exchange;
@@ -13,8 +12,6 @@ using KafkaQuiz.Web.Features.Authoring.Banks.Json;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks;
 

@@ -1,14 +1,11 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 

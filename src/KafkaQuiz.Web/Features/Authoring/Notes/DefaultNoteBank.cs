@@ -1,10 +1,8 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 

@@ -1,13 +1,11 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Exchange;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 

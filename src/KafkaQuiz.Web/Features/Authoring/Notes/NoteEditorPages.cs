@@ -6,8 +6,6 @@ using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Exchange;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Labs;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 

@@ -1,10 +1,8 @@
 using System.Security.Claims;
 using KafkaQuiz.Content.Notes;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 

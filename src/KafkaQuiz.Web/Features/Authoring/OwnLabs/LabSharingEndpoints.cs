@@ -3,9 +3,7 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Authoring.Banks.Json;
 using KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
 

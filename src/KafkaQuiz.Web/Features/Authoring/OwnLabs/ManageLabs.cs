@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using KafkaQuiz.Authoring.Recording.Logins;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Incidents.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -10,10 +9,7 @@ using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
 

@@ -7,10 +7,8 @@ using KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
 

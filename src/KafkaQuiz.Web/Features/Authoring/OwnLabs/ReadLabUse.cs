@@ -1,11 +1,8 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Features.Labs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs;
 

@@ -1,13 +1,8 @@
 using KafkaQuiz.Content.Korean;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts.Mailing;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Mail;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Reading;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
 

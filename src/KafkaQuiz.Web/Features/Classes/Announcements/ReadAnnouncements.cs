@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;

@@ -1,10 +1,6 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements;
 

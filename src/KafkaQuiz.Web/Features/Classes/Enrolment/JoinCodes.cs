@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Classes.Enrolment;
 
 /// <summary>The codes by which learners join: short enough to read out, with 39 random bits, which nobody guesses over the network.</summary>

@@ -1,6 +1,3 @@
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Classes.Enrolment;
 
 /// <summary>Why the grades of a learner need care, in the same words on pages and in files.</summary>

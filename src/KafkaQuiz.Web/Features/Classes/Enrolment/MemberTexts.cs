@@ -1,7 +1,5 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Platform.Api;
 

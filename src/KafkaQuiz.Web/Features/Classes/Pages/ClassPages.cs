@@ -11,10 +11,8 @@ using KafkaQuiz.Web.Features.Grades.Appeals.Pages;
 using KafkaQuiz.Web.Features.Grades.Pages;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Grades.Totals.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Layout;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Pages;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 
 namespace KafkaQuiz.Web.Features.Classes.Pages;

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Assignments;
 
 namespace KafkaQuiz.Web.Features.Classes.Pages;

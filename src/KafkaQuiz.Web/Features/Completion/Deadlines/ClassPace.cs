@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;

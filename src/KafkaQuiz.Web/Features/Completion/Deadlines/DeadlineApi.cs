@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.Reports;
 using KafkaQuiz.Web.Platform.Api.Input;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;
 

@@ -1,6 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;

@@ -1,7 +1,5 @@
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
@@ -9,9 +7,7 @@ using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;
 

@@ -1,11 +1,7 @@
 using System.Security.Claims;
 using System.Text.Json.Serialization;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines;
 

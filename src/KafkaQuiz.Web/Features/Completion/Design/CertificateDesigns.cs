@@ -1,12 +1,9 @@
 using KafkaQuiz.Credentials.Paper;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Uploads;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Design;
 

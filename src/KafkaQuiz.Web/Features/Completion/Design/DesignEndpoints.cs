@@ -3,9 +3,6 @@ using KafkaQuiz.Credentials.Paper;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Design;
 

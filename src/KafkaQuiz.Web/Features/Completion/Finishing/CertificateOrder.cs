@@ -3,7 +3,6 @@ using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing;
 

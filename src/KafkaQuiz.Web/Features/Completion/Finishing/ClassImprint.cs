@@ -1,5 +1,4 @@
 using KafkaQuiz.Credentials;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Platform.TimeZones;

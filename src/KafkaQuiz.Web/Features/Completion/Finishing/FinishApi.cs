@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Completion.Finishing.Package;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing;
 

@@ -1,6 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Web.Features.Classes;
@@ -10,9 +8,6 @@ using KafkaQuiz.Web.Features.Completion.Recording;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
 using KafkaQuiz.Web.Features.Teaching.Lessons;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing;
 

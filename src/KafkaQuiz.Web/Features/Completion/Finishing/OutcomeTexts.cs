@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing;
 

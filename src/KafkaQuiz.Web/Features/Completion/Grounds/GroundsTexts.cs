@@ -1,7 +1,6 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Grounds;
 

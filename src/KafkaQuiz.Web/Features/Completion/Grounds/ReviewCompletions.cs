@@ -1,8 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Assignments;
@@ -10,7 +8,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Grounds;
 

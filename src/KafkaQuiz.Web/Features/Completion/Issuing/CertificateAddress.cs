@@ -1,5 +1,4 @@
 using KafkaQuiz.Credentials.Status;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

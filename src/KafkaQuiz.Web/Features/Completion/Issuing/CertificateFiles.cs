@@ -6,11 +6,9 @@ using KafkaQuiz.Credentials.Badges;
 using KafkaQuiz.Credentials.Keys;
 using KafkaQuiz.Credentials.Paper;
 using KafkaQuiz.Credentials.Proofs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Completion.Design;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.TimeZones;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;

@@ -1,6 +1,4 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,11 +1,9 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Credentials;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,18 +1,14 @@
 using KafkaQuiz.Credentials;
 using KafkaQuiz.Credentials.Badges;
 using KafkaQuiz.Credentials.Paper;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.Grounds;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.TimeZones;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,7 +1,5 @@
 using KafkaQuiz.Credentials.Keys;
 using KafkaQuiz.Web.Features.Completion.Pages;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using KafkaQuiz.Credentials.Keys;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using KafkaQuiz.Credentials.Paper;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,7 +1,5 @@
 using System.Linq.Expressions;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,10 +1,7 @@
 using KafkaQuiz.Credentials;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -3,11 +3,8 @@ using System.Security.Cryptography;
 using KafkaQuiz.Credentials.Keys;
 using KafkaQuiz.Credentials.Proofs;
 using KafkaQuiz.Credentials.Status;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Issuing;
 

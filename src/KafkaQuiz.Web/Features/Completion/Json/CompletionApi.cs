@@ -4,9 +4,7 @@ using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Features.Completion.Reports;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Json;
 

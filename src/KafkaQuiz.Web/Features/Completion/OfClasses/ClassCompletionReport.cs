@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;

@@ -3,8 +3,6 @@ using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.Blocked;
@@ -15,7 +13,6 @@ using KafkaQuiz.Web.Features.Completion.Plans;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -1,12 +1,9 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Completion.Validity;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Grades;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Course;
 

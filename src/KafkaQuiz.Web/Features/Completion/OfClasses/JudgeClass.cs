@@ -1,9 +1,7 @@
 using System.Globalization;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
@@ -12,7 +10,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using System.Text.Json;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
@@ -10,7 +9,6 @@ using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Features.Completion.Plans;
 using KafkaQuiz.Web.Features.Course;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

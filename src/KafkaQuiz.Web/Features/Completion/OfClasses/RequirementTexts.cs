@@ -2,11 +2,9 @@ using System.Globalization;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -1,7 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -11,8 +9,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -1,8 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 
 /// <summary>The part of <see cref="SetClassRule"/> that says which exams are required. It runs in that transaction.</summary>

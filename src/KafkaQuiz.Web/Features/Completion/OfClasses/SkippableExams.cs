@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Assignments;
@@ -8,7 +7,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

@@ -1,13 +1,10 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;
 

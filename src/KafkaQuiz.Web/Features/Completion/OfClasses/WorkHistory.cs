@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses;

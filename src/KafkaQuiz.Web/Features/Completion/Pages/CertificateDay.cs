@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Web.Platform.TimeZones;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Pages;
 

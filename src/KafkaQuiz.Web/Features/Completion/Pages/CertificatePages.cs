@@ -3,8 +3,6 @@ using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.Issuing;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace KafkaQuiz.Web.Features.Completion.Pages;

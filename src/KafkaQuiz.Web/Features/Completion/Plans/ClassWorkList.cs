@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Course.OwnNotes;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Classes;
@@ -9,7 +8,6 @@ using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Course;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Plans;
 

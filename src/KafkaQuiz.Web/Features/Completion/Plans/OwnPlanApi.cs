@@ -1,12 +1,10 @@
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.Plans;
 

@@ -2,7 +2,6 @@ using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes;
 
 namespace KafkaQuiz.Web.Features.Completion.Plans;

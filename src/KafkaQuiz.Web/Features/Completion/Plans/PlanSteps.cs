@@ -2,17 +2,13 @@ using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Exams.WaitingRooms;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Plans;
 

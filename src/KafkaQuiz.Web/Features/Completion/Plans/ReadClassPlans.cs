@@ -1,7 +1,5 @@
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Labs;
@@ -10,7 +8,6 @@ using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Completion.Deadlines;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Grades;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Plans;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Course.OwnNotes;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Reading;
@@ -10,7 +8,6 @@ using KafkaQuiz.Web.Features.Completion.Validity;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Recording;
 

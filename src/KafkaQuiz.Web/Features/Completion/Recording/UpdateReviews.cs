@@ -1,6 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
@@ -8,7 +6,6 @@ using KafkaQuiz.Web.Features.Completion.Grounds;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Grades;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Recording;
 

@@ -1,14 +1,11 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Credentials;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Completion.Deadlines;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
 

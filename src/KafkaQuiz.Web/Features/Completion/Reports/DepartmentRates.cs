@@ -1,9 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
 

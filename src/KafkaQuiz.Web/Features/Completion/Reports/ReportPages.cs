@@ -7,9 +7,7 @@ using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Reports;
 

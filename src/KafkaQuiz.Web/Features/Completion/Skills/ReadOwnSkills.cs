@@ -1,7 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Skills;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;

@@ -1,12 +1,9 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Skills;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Completion.Skills;
 

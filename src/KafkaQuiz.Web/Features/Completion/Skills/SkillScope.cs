@@ -4,7 +4,6 @@ using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Skills;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Skills;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 
 namespace KafkaQuiz.Web.Features.Completion.Skills;

@@ -3,7 +3,6 @@ using KafkaQuiz.Assessment.Skills;
 using KafkaQuiz.Content;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Skills;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Classes;
 

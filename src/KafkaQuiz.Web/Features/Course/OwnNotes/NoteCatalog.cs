@@ -1,8 +1,5 @@
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Banks;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Course.OwnNotes;
 

@@ -1,10 +1,7 @@
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Course.OwnNotes;
 

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Features.Exams.ExtraTime;
 
 /// <summary>The grants of extra minutes, as the live view lists them.</summary>

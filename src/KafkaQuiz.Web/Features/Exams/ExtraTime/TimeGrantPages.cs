@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace KafkaQuiz.Web.Features.Exams.ExtraTime;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 
 namespace KafkaQuiz.Web.Features.Exams.Live;

@@ -1,14 +1,12 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.Extensions.Caching.Memory;
 
 namespace KafkaQuiz.Web.Features.Exams.Live;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Plans;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 
 namespace KafkaQuiz.Web.Features.Exams.Live;

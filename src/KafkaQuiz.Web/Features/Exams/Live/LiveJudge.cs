@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Exams.Live;
 
 /// <summary>Tells from what was saved where each learner is, who is stuck and what stops most. Pure.</summary>

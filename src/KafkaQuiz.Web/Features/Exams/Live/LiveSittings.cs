@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Plans;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Exams.WaitingRooms;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Exams.Live;
 
 /// <summary>Names the column of a lab's task. Two labs of one exam may have the same task ids, so there it is <c>lab/task</c>.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Exams.Live;
 
 /// <summary>A question or task of one learner, as it was saved.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 
 namespace KafkaQuiz.Web.Features.Exams.Live;

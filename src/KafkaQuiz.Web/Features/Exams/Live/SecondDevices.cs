@@ -1,7 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-
 namespace KafkaQuiz.Web.Features.Exams.Live;
 
 /// <summary>Finds the learners who worked on one attempt from more than one sign-in. The caller has checked access.</summary>

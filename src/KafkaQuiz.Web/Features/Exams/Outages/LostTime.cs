@@ -1,9 +1,7 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Exams.Outages;

@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web.Features.Exams.Outages;
 
 internal static class OutageSetup

@@ -1,9 +1,6 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Exams.Releases;
 

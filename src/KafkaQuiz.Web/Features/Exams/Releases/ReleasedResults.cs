@@ -1,9 +1,6 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Platform.Events;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Exams.Releases;
 

@@ -1,6 +1,3 @@
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Exams.Retakes;
 
 /// <summary>Retakes in words.</summary>

@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Exams.Rooms;
 
 /// <summary>The routes that stay open during a closed-book attempt. A route that is not listed here is closed.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using Microsoft.Extensions.Caching.Memory;
 

@@ -1,9 +1,5 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Course;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Sittings;
 

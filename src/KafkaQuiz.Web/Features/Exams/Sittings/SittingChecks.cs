@@ -1,6 +1,4 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Sittings;
 

@@ -1,9 +1,7 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 
 namespace KafkaQuiz.Web.Features.Exams.Sittings;

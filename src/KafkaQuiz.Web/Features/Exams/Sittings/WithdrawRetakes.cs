@@ -1,11 +1,8 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Exams.Sittings;
 

@@ -1,13 +1,10 @@
 using System.Security.Claims;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Exams.Rooms;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Messages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Exams.WaitingRooms;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Platform.Messages;
 using KafkaQuiz.Web.Platform.Operations;

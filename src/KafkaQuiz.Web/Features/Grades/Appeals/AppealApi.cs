@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Appeals;
 

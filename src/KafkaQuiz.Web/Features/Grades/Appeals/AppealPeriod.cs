@@ -1,10 +1,8 @@
 using System.Security.Claims;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Announcements;
 using KafkaQuiz.Web.Features.Grades.Totals;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Appeals;
 

@@ -1,7 +1,5 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Grades.Appeals.Pages;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Appeals;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Json;
 using KafkaQuiz.Web.Features.Course;
@@ -11,7 +10,6 @@ using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Quizzes.Json;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Json;
 

@@ -1,9 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Marking;
 

@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;

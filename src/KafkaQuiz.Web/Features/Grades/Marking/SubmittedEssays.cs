@@ -1,14 +1,11 @@
 using System.Security.Cryptography;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Marking;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Marking;
 

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Teaching.Learners;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Grades.Pages;
 

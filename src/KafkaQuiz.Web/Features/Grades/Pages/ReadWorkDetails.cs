@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Exams.ExtraTime;

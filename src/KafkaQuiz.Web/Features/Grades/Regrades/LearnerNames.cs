@@ -1,7 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 
 /// <summary>What learners are called: in a class by its roster, elsewhere by their accounts.</summary>

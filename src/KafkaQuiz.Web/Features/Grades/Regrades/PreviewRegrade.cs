@@ -2,14 +2,12 @@ using System.Security.Claims;
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

@@ -4,7 +4,6 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Platform.Api;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

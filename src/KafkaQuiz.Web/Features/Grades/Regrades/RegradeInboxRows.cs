@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Grades.Regrades.Checks;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Features.Teaching.Inbox;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

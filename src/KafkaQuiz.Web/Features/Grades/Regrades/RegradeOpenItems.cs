@@ -1,9 +1,7 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Features.Grades.Regrades.Requests;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

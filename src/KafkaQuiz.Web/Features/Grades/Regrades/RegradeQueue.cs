@@ -1,10 +1,7 @@
 using System.Threading.Channels;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Regrades;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

@@ -5,7 +5,6 @@ using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

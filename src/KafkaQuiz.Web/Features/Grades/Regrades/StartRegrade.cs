@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
@@ -10,7 +9,6 @@ using KafkaQuiz.Web.Features.Grades.Regrades.ContentUpdates;
 using KafkaQuiz.Web.Features.Grades.Regrades.Offers;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

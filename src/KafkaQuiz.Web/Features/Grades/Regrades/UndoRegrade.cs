@@ -1,11 +1,9 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades;
 

@@ -1,10 +1,7 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 

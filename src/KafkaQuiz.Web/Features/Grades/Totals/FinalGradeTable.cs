@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Grades.Appeals;

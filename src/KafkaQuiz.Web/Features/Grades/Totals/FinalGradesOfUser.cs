@@ -1,8 +1,5 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Assignments;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 

@@ -1,8 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 
 /// <summary>Explains to the user why the grades of a finalised or archived class cannot be changed.</summary>

@@ -1,7 +1,5 @@
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 

@@ -1,10 +1,7 @@
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Sheets.Writing;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Assessment.Plans;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals;

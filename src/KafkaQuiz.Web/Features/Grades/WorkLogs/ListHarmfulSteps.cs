@@ -1,10 +1,6 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.WorkLogs;
 using KafkaQuiz.Web.Features.Labs.WorkLogs;
 using KafkaQuiz.Workbench.WorkLogs;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.WorkLogs;
 

@@ -1,10 +1,7 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.WorkLogs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.WorkLogs;
 

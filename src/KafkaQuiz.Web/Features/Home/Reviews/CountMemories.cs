@@ -1,10 +1,7 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

@@ -1,8 +1,6 @@
 using System.Globalization;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Writing;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

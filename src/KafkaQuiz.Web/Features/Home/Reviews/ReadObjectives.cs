@@ -1,11 +1,9 @@
 using KafkaQuiz.Assessment;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Exams;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

@@ -1,9 +1,7 @@
 using System.Globalization;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

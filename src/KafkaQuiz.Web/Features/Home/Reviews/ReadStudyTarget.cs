@@ -1,11 +1,9 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Progress.Queue;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

@@ -1,8 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

@@ -1,10 +1,7 @@
 using System.Globalization;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Reviews;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

@@ -4,11 +4,9 @@ using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Home.Reviews;
 

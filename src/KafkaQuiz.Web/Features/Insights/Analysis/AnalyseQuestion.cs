@@ -2,7 +2,6 @@ using KafkaQuiz.Content.Expressions;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Statistics.Items;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis;

@@ -6,8 +6,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis;
 

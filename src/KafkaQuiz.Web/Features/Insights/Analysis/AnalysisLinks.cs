@@ -1,9 +1,7 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes.Pages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis;
 

@@ -6,7 +6,6 @@ using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Statistics;
 using KafkaQuiz.Statistics.Items;
 using KafkaQuiz.Web.Platform.Charts;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis;
 

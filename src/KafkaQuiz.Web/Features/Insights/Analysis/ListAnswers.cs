@@ -1,6 +1,5 @@
 using System.Globalization;
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis;
 

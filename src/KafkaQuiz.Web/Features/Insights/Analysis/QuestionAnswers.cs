@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Statistics.Items;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis;

@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;

@@ -1,13 +1,10 @@
 using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Levels;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels;
 

@@ -2,7 +2,6 @@ using KafkaQuiz.Assessment.Levels;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Web.Features.Course;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels;
 

@@ -1,11 +1,8 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Levels;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels;
 

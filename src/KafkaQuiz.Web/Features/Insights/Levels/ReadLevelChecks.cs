@@ -1,12 +1,9 @@
 using KafkaQuiz.Assessment.Drawing;
 using KafkaQuiz.Assessment.Levels;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels;
 

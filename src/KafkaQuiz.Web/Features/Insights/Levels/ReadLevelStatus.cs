@@ -1,8 +1,5 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels;
 

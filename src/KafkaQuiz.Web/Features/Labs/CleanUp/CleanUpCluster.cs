@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.CleanUp;
 using KafkaQuiz.Labs.Egress;
@@ -7,8 +6,6 @@ using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Protocol;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.CleanUp;
 

@@ -1,10 +1,8 @@
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.CleanUp;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Web.Features.Labs.Clusters;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.CleanUp;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Labs.Egress;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 

@@ -1,11 +1,7 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Messages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Exams;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Evidence;
@@ -7,7 +6,6 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench.Incidents;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Exams;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;

@@ -8,8 +8,6 @@ using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench.Incidents;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Incidents;
 

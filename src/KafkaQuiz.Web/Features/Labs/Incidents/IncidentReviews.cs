@@ -1,12 +1,10 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Incidents;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Workbench;
 using KafkaQuiz.Workbench.Incidents;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Incidents;
 

@@ -6,7 +6,6 @@ using KafkaQuiz.Labs.Setup;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 
 namespace KafkaQuiz.Web.Features.Labs.Json;

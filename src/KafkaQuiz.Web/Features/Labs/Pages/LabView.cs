@@ -13,7 +13,6 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Watching;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Pages;
 

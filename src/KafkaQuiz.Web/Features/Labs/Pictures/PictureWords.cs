@@ -3,7 +3,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Practice.Nodes;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Workbench;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Pictures;
 

@@ -6,7 +6,6 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench;
 using KafkaQuiz.Workbench.Playground;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Playground;
 

@@ -2,7 +2,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Content.Scenes;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Labs.Practice;
@@ -10,7 +9,6 @@ using KafkaQuiz.Workbench;
 using KafkaQuiz.Workbench.Playground;
 using KafkaQuiz.Workbench.Saving;
 using Language = KafkaQuiz.Web.Platform.Languages.Language;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Playground;
 

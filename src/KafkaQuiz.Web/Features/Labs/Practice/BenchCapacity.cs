@@ -1,5 +1,4 @@
 using KafkaQuiz.Practice;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 

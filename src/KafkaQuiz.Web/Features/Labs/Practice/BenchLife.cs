@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Authentication.Cookies;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.Options;

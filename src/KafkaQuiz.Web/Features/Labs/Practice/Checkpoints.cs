@@ -1,10 +1,7 @@
 using System.Text.Json;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Practice.Sleep;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 

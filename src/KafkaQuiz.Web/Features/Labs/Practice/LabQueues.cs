@@ -1,5 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
-
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 
 /// <summary>The live updates of lab pages. On a busy server they wait, and one update then covers several changes.</summary>

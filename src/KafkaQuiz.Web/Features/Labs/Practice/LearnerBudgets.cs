@@ -1,5 +1,4 @@
 using KafkaQuiz.Console.Budgets;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;
 

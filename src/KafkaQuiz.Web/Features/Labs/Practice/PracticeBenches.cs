@@ -7,7 +7,6 @@ using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Practice.Network;
 using KafkaQuiz.Practice.Sleep;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Workbench;
 using KafkaQuiz.Workbench.Saving;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Console.Terminal;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Watching;

@@ -4,7 +4,6 @@ using System.Text.Json.Serialization;
 using KafkaQuiz.Console;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Practice.Sleep;
-using KafkaQuiz.Web.Platform.Host;
 using PracticeBackup = KafkaQuiz.Operations.PracticeBackup;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Egress;
 using KafkaQuiz.Labs.Evidence;
@@ -8,7 +7,6 @@ using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Workbench;
 using KafkaQuiz.Workbench.Incidents;
-using Microsoft.EntityFrameworkCore;
 using Language = KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice;

@@ -6,7 +6,6 @@ using KafkaQuiz.Practice.Logs;
 using KafkaQuiz.Web.Features.Labs.Clusters;
 using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.WorkLogs;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Workbench;
 using KafkaQuiz.Workbench.WorkLogs;
 

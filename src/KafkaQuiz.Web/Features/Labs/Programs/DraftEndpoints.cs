@@ -1,7 +1,5 @@
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

@@ -1,11 +1,8 @@
 using System.Text;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Programs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

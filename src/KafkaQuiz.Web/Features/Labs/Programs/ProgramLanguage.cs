@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs.Programs;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

@@ -1,7 +1,6 @@
 using System.Text;
 using KafkaQuiz.Labs.Programs;
 using KafkaQuiz.Practice.Remote;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

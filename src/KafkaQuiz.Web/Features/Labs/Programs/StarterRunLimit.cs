@@ -1,5 +1,4 @@
 using System.Threading.RateLimiting;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

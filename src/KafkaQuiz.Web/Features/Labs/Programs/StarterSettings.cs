@@ -2,7 +2,6 @@ using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Remote;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench.Programs;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Programs;
 

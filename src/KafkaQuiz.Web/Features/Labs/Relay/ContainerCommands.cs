@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Labs.Evidence;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 

@@ -2,7 +2,6 @@ using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Remote;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;

@@ -1,10 +1,7 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 

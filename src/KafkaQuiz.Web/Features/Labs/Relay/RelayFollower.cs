@@ -4,9 +4,7 @@ using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Labs.Watching;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 

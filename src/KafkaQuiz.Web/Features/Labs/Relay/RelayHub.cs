@@ -4,7 +4,6 @@ using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Relay;
 using KafkaQuiz.Web.Features.Labs.Clusters;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Nodes;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;

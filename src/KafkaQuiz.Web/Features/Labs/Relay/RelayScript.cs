@@ -1,6 +1,5 @@
 using System.Text.Json;
 using KafkaQuiz.Labs.Relay;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 

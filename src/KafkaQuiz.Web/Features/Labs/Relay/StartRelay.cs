@@ -1,7 +1,6 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs.Clusters;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Relay;
 

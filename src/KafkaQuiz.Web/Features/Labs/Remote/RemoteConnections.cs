@@ -2,7 +2,6 @@ using KafkaQuiz.Basics;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Practice.Remote;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Remote;
 

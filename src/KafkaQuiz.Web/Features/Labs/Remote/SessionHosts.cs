@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Remote;
 

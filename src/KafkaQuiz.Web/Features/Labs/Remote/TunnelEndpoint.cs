@@ -1,8 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Practice.Remote;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Nodes;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Labs.Remote;
 

@@ -1,8 +1,5 @@
 using System.Net.ServerSentEvents;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.Watching;
 

@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Paths;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Web.Features.Labs.Relay;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Labs.Watching;
 

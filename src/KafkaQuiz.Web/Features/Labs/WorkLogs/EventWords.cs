@@ -1,5 +1,4 @@
 using KafkaQuiz.Basics;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.WorkLogs;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench.WorkLogs;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Labs.WorkLogs;
 

@@ -1,10 +1,7 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.WorkLogs;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Workbench.WorkLogs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Labs.WorkLogs;
 

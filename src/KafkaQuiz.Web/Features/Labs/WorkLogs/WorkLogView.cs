@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Practice;
 using KafkaQuiz.Workbench.WorkLogs;

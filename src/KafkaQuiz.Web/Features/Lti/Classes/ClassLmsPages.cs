@@ -1,8 +1,6 @@
 using System.Globalization;
 using KafkaQuiz.Web.Features.Classes.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Classes;
 

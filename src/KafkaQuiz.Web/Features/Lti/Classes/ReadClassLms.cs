@@ -1,6 +1,4 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
@@ -8,8 +6,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Lti.Sync;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Classes;
 

@@ -1,9 +1,6 @@
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Launching;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Lti.DeepLinking;
 

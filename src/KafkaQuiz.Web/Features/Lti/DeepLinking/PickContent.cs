@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Assignments;
@@ -11,8 +9,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Lti.Launching;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.DeepLinking;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Reading;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Embedding;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Embedding;
 

@@ -1,12 +1,9 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Embedding;
 

@@ -1,10 +1,7 @@
 using System.Text.Json;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Events;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Platform.Events;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Grades;
 

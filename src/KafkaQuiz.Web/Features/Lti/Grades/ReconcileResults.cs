@@ -1,7 +1,5 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Lti.Sync;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Grades;
 

@@ -1,6 +1,4 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Grades;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Reading;
@@ -9,7 +7,6 @@ using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Features.Lti.Grades;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 

@@ -1,7 +1,5 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
@@ -9,10 +7,7 @@ using KafkaQuiz.Web.Features.Accounts.Administration;
 using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Accounts.SigningIn;
 using KafkaQuiz.Web.Features.Accounts.SignInMethods;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.Identity;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Extensions.Primitives;
 

@@ -1,8 +1,5 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
@@ -13,7 +12,6 @@ using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Lti.DeepLinking;
 using KafkaQuiz.Web.Features.Lti.Embedding;
 using KafkaQuiz.Web.Features.Lti.Launching.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Launching;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;

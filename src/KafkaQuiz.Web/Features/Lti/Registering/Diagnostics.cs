@@ -1,9 +1,6 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Lti.Launching;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 

@@ -3,7 +3,6 @@ using System.Text.Json;
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Classes;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 

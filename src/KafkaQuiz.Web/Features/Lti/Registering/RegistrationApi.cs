@@ -2,7 +2,6 @@ using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Api;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Lti.Launching;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering;
 

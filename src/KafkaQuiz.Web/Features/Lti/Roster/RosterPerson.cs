@@ -1,5 +1,4 @@
 using System.Text.Json;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Accounts;

@@ -1,12 +1,9 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Lti.Sync;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Lti.Roster;
 

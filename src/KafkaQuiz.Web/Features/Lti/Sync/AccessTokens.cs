@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using KafkaQuiz.Data.Lti;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Lti.Sync;
 

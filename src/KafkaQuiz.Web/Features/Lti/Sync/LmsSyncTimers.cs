@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Lti.Grades;
 using KafkaQuiz.Web.Features.Lti.Roster;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Operations;
 
 namespace KafkaQuiz.Web.Features.Lti.Sync;

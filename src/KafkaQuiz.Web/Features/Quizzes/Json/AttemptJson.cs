@@ -1,7 +1,6 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Languages;
 

@@ -5,8 +5,6 @@ using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Json;
 

@@ -6,8 +6,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes.Json;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.MockExams;
 

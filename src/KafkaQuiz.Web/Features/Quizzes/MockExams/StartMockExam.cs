@@ -3,11 +3,9 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.MockExams;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Course;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.MockExams;
 

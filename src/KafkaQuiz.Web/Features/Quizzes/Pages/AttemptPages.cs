@@ -3,16 +3,13 @@ using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Content.Questions.Kinds;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes.MockExams;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Messages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Pages;
 

@@ -2,7 +2,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Expressions;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Kinds;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Preview;
 

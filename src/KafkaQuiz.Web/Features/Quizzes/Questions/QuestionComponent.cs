@@ -2,7 +2,6 @@ using KafkaQuiz.Assessment.Grading;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Web.Platform.Markdown;
 using Microsoft.AspNetCore.Components;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Questions;
 

@@ -1,7 +1,4 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Teaching.HelpRequests;
 

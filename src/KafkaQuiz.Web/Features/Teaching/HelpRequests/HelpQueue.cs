@@ -1,5 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
@@ -7,8 +5,6 @@ using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests.Pages;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.HelpRequests;
 

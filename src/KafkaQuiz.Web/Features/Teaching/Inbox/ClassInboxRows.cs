@@ -1,5 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Classes;
@@ -9,8 +7,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Grades.Appeals;
 using KafkaQuiz.Web.Features.Grades.Appeals.Pages;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Inbox;
 

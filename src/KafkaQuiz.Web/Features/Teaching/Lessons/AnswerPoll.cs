@@ -5,7 +5,6 @@ using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons;
 

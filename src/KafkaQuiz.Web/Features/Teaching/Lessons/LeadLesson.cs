@@ -1,11 +1,9 @@
 using System.Security.Claims;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons;
 

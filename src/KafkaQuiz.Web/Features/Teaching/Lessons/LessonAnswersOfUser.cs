@@ -1,7 +1,5 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons;
 

@@ -1,8 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Authoring.Banks;
@@ -10,7 +8,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons;
 

@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Teaching.Lessons.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Messages;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Scenes;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Web.Features.Labs.Practice;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;

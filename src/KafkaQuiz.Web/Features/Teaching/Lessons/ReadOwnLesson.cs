@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Lessons;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Exams.WaitingRooms;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Overview;
 

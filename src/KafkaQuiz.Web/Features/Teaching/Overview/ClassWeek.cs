@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Assignments;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Overview;
 

@@ -1,13 +1,9 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Overview;
 

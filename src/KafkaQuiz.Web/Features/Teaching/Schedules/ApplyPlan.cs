@@ -1,7 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Content.Plans;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
@@ -12,8 +10,6 @@ using KafkaQuiz.Web.Features.Exams.Retakes;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules;
 

@@ -1,8 +1,6 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules;
 

@@ -1,9 +1,7 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Plans;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules;
 

@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Completion;
@@ -12,7 +10,6 @@ using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules;
 

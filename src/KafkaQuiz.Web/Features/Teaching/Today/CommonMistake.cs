@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Insights.Analysis;
 using KafkaQuiz.Web.Features.Quizzes;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Grades;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Teaching.Today;
 

@@ -1,8 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment.Plans;
 using KafkaQuiz.Assessment.Progress;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Completion;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Assignments.Pages;
@@ -23,8 +21,6 @@ using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Teaching.HelpRequests;
 using KafkaQuiz.Web.Features.Teaching.Inbox;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Teaching.Today;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Paths;
 using Microsoft.AspNetCore.OpenApi;
 using Microsoft.OpenApi;

@@ -1,6 +1,5 @@
 using KafkaQuiz.Sheets.Writing;
 using KafkaQuiz.Web.Platform.Api.Input;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.Infrastructure;

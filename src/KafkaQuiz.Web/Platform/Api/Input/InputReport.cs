@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Platform.Api.Input;
 
 /// <summary>What is wrong with the input of one call, by the name of a query parameter or a path such as <c>cells[0].grade</c>.</summary>

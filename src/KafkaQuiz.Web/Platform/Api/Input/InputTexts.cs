@@ -1,5 +1,4 @@
 using System.Text.Json;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Api.Input;
 

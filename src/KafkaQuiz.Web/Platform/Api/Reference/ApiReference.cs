@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using KafkaQuiz.Web.Platform.Api.Document;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Platform.Api.Reference;
 

@@ -1,14 +1,10 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Http.Metadata;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Platform.Host.Repeats;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Privacy;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 

@@ -1,10 +1,7 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Engines;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Writing;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 

@@ -1,8 +1,6 @@
 using KafkaQuiz.Data.Accounts;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Identity;
 
 namespace KafkaQuiz.Web.Features.Admin.Demo.Pages;

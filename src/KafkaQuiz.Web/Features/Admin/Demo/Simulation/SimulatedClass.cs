@@ -1,5 +1,4 @@
 using System.Globalization;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts.Consent;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;

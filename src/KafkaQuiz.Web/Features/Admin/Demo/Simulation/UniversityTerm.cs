@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Exams.Releases;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Quizzes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Admin.Demo.Simulation;
 

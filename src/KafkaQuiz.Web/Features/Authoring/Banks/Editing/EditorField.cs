@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Questions;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Editing;
 

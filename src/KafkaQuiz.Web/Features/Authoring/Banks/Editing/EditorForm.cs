@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Editing;
 

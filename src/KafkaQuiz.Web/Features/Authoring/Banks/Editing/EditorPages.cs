@@ -6,8 +6,6 @@ using KafkaQuiz.Exchange;
 using KafkaQuiz.Exchange.Importing.Kinds;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Editing;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Banks;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
 

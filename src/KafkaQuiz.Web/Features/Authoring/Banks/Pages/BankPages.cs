@@ -2,9 +2,7 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
 using KafkaQuiz.Web.Features.Authoring.Notes;
 using KafkaQuiz.Web.Features.Quizzes;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Pages;
 

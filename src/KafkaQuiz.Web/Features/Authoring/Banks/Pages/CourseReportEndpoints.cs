@@ -1,6 +1,4 @@
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Pages;
 

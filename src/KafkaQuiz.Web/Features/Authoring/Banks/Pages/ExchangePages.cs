@@ -2,10 +2,7 @@ using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Exchange.Importing;
 using KafkaQuiz.Web.Features.Authoring.Notes;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Pages;
 

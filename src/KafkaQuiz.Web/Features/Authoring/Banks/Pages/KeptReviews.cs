@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Operations;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Exchange.Importing;
@@ -9,7 +8,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Uploads;
 using Microsoft.AspNetCore.DataProtection;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Pages;
 

@@ -1,7 +1,6 @@
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Sharing;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.Banks.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 
 namespace KafkaQuiz.Web.Features.Authoring.Banks.Sharing;

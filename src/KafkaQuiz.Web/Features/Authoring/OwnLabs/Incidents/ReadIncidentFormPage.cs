@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 

@@ -1,10 +1,7 @@
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Incidents.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Incidents;
 

@@ -9,7 +9,6 @@ using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Features.Labs.Programs;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench.Programs.Exercises;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 

@@ -4,7 +4,6 @@ using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Exercises;
 using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Json;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 

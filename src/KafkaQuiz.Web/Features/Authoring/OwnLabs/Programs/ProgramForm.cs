@@ -7,7 +7,6 @@ using KafkaQuiz.Content.Labs.Programs;
 using KafkaQuiz.Web.Features.Labs.Json;
 using KafkaQuiz.Web.Platform.Languages;
 using Microsoft.Extensions.Primitives;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 

@@ -4,8 +4,6 @@ using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 

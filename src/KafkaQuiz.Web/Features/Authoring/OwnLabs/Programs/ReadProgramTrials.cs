@@ -2,13 +2,10 @@ using KafkaQuiz.Authoring.Mistakes;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Labs.Checks;
 using KafkaQuiz.Content.Labs.Programs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Labs.Programs;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 

@@ -1,15 +1,11 @@
 using KafkaQuiz.Authoring.Drafts;
 using KafkaQuiz.Authoring.Recording;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;
 

@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 using KafkaQuiz.Web.Features.Labs.Pages;
 using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;

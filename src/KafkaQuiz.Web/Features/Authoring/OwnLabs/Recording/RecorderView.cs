@@ -2,7 +2,6 @@ using KafkaQuiz.Authoring.Recording;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Console.Terminal;
 using KafkaQuiz.Content;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Platform.Api;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Authoring.Recording;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Egress;
@@ -8,8 +7,6 @@ using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Features.Labs.Practice;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Workbench;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Recording;
 

@@ -3,7 +3,6 @@ using KafkaQuiz.Content.Labs.Rules;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Rules;
 

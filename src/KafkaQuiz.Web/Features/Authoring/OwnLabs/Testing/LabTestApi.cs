@@ -2,11 +2,8 @@ using KafkaQuiz.Authoring.Mistakes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 

@@ -1,10 +1,7 @@
 using System.Collections.Concurrent;
 using KafkaQuiz.Authoring.Mistakes;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 

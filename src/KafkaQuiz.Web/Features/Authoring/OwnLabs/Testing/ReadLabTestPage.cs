@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Labs;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 

@@ -6,7 +6,6 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 

@@ -2,14 +2,11 @@ using KafkaQuiz.Authoring.Mistakes;
 using KafkaQuiz.Authoring.Recording;
 using KafkaQuiz.Console.Budgets;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs.Programs;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs.Practice;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Authoring.OwnLabs.Testing;
 

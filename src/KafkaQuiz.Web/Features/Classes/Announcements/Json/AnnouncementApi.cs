@@ -1,6 +1,4 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Announcements.Json;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using KafkaQuiz.Data.Classes;
 using Microsoft.AspNetCore.DataProtection;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;

@@ -1,15 +1,10 @@
 using System.Globalization;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Mail;
 using KafkaQuiz.Web.Platform.TimeZones;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
 

@@ -1,7 +1,5 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Accounts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Writing;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;

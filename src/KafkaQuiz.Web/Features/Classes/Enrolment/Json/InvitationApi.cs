@@ -1,11 +1,8 @@
 using System.Globalization;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
 using KafkaQuiz.Web.Features.Classes.Json;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Json;
 

@@ -2,9 +2,7 @@ using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Json;
 

@@ -1,8 +1,6 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Json;
 

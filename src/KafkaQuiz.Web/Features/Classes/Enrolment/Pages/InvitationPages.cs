@@ -6,10 +6,7 @@ using KafkaQuiz.Web.Features.Classes.Enrolment.Invitations;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Exams.Live.Pages;
 using KafkaQuiz.Web.Features.Teaching.Learners;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 

@@ -1,6 +1,4 @@
 using KafkaQuiz.Web.Features.Classes.Pages;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 

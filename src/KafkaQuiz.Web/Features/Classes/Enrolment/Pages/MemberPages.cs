@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Assignments.Counting;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Teaching.Learners;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 

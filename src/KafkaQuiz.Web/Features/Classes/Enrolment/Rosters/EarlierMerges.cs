@@ -1,7 +1,3 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
-using Microsoft.EntityFrameworkCore;
-
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 /// <summary>

@@ -1,14 +1,10 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Uploads;
-using Microsoft.EntityFrameworkCore;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 

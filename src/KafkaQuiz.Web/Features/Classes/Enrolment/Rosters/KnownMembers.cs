@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Accounts;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 

@@ -1,12 +1,9 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Mail;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 

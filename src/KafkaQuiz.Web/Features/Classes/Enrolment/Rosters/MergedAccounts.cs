@@ -1,8 +1,5 @@
 using System.Security.Claims;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Accounts;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 

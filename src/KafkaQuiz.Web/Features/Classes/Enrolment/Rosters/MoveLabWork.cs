@@ -1,12 +1,9 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Exams;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.WorkLogs;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Labs.Exams;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 

@@ -1,5 +1,3 @@
-using KafkaQuiz.Data.Classes;
-
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 /// <summary>

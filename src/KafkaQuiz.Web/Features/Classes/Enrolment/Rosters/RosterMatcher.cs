@@ -1,6 +1,3 @@
-using KafkaQuiz.Data.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 
 /// <summary>Whom a row of a file names.</summary>

@@ -1,4 +1,3 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Rosters;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;

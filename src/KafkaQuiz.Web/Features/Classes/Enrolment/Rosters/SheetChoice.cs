@@ -1,5 +1,4 @@
 using KafkaQuiz.Sheets.Rosters;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Classes.Enrolment.Rosters;
 

@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Classes.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 
 namespace KafkaQuiz.Web.Features.Classes.Mailings.Pages;

@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment.Pages;
 using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Completion.Deadlines.Pages;
 

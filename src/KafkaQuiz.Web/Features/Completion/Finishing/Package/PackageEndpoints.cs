@@ -1,8 +1,5 @@
 using KafkaQuiz.Credentials.Paper;
 using KafkaQuiz.Web.Features.Completion.Reports;
-using KafkaQuiz.Web.Platform.Host;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing.Package;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Credentials;
 using KafkaQuiz.Credentials.Paper;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Completion.Issuing;
@@ -11,7 +10,6 @@ using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Insights.Levels;
 using KafkaQuiz.Web.Features.Teaching.Today;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing.Package;
 

@@ -4,14 +4,12 @@ using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Courses;
 using KafkaQuiz.Credentials.Paper;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Completion.OfClasses;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Insights.Levels;
 using KafkaQuiz.Web.Features.Teaching.Today;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Completion.Finishing.Package;
 

@@ -2,7 +2,6 @@ using System.Globalization;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Completion.Issuing;
 using KafkaQuiz.Web.Platform.Api.Input;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses.Json;
 

@@ -6,7 +6,6 @@ using KafkaQuiz.Web.Features.Completion.Blocked;
 using KafkaQuiz.Web.Features.Completion.Deadlines.Pages;
 using KafkaQuiz.Web.Features.Completion.Pages;
 using KafkaQuiz.Web.Features.Teaching.Learners;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
@@ -9,7 +8,6 @@ using KafkaQuiz.Web.Features.Labs.Practice.Sharing;
 using KafkaQuiz.Web.Platform.Api;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Messages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Json;
 

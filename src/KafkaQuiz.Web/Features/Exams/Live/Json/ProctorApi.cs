@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Exams.Sittings;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Json;
 

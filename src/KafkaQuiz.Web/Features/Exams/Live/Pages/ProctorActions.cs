@@ -1,13 +1,10 @@
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
 using KafkaQuiz.Web.Features.Exams.Rooms;
 using KafkaQuiz.Web.Features.Exams.Sittings;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
 

@@ -1,11 +1,8 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Sheets.Rosters;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
 using KafkaQuiz.Web.Features.Exams.WaitingRooms;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
 

@@ -1,6 +1,4 @@
 using KafkaQuiz.Web.Features.Exams.ExtraTime;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Exams.Live.Pages;
 

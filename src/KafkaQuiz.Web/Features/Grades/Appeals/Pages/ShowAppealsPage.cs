@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Grades.Totals;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Grades.Appeals.Pages;
 

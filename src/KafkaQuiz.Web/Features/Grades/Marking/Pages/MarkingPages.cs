@@ -1,10 +1,8 @@
 using System.Globalization;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments.Pages;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Grades.Regrades;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Grades.Marking.Pages;
 

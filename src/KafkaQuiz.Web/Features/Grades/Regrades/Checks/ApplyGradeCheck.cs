@@ -1,8 +1,6 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Data.Writing;

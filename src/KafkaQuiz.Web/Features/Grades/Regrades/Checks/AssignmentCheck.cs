@@ -2,7 +2,6 @@ using KafkaQuiz.Assessment;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Features.Quizzes;

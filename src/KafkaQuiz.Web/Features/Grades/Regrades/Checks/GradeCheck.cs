@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using KafkaQuiz.Assessment;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Web.Features.Classes;
 

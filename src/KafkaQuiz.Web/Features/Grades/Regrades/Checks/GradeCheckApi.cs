@@ -1,11 +1,9 @@
 using System.Text.Json;
 using KafkaQuiz.Assessment.Assignments;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Checks;
 

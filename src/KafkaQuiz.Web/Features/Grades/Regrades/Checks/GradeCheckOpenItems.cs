@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Checks;
 

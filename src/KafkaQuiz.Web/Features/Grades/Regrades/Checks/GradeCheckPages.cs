@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Checks;
 

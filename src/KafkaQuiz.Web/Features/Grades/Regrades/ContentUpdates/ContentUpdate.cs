@@ -1,5 +1,4 @@
 using KafkaQuiz.Content;
-using KafkaQuiz.Data.Classes;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.ContentUpdates;
 

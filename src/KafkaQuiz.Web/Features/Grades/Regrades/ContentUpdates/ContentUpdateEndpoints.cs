@@ -1,9 +1,6 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Features.Grades.Totals.Pages;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.ContentUpdates;
 

@@ -2,16 +2,13 @@ using System.Text.Json.Nodes;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Questions.Own;
-using KafkaQuiz.Data;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.ContentUpdates;
 

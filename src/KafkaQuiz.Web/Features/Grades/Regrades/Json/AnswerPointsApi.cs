@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Json;
 

@@ -10,10 +10,8 @@ using KafkaQuiz.Web.Features.Grades.Regrades.Rejected;
 using KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Platform.Api;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Json;
 

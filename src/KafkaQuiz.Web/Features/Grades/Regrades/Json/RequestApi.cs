@@ -1,7 +1,6 @@
 using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Grades.Regrades.Requests;
 using KafkaQuiz.Web.Features.Quizzes.Json;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Json;
 

@@ -1,12 +1,9 @@
 using System.Data.Common;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Teaching.Overview;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Offers;
 

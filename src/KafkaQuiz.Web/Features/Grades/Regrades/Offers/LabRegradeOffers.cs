@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 using KafkaQuiz.Web.Features.Teaching.Inbox;
 using KafkaQuiz.Web.Features.Teaching.Overview;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Offers;
 

@@ -9,7 +9,6 @@ using KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 using KafkaQuiz.Web.Features.Grades.Totals;
 using KafkaQuiz.Web.Features.Labs;
 using KafkaQuiz.Web.Features.Quizzes;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 

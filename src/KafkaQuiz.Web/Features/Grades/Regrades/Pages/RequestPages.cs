@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Grades.Regrades.Requests;
 using KafkaQuiz.Web.Features.Quizzes.Pages;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Pages;
 

@@ -7,7 +7,6 @@ using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Classes;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Rejected;
 

@@ -5,7 +5,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Content.Questions.Own;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Data.Regrades;

@@ -1,5 +1,3 @@
-using Microsoft.AspNetCore.Http.HttpResults;
-
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Rejected;
 
 /// <summary>The rejected typed answers of an assignment, under <c>/api/v1/regrades/rejected</c>.</summary>

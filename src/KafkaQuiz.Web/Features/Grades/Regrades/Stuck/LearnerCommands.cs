@@ -1,10 +1,7 @@
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.WorkLogs;
 using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Workbench.WorkLogs;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 

@@ -1,7 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Labs.Evidence;
@@ -10,7 +8,6 @@ using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 

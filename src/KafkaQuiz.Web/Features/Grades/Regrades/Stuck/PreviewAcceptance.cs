@@ -1,13 +1,10 @@
 using System.Security.Claims;
 using KafkaQuiz.Assessment;
-using KafkaQuiz.Data;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Labs.Observations;
 using KafkaQuiz.Operations.Regrades;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Classes;
-using Microsoft.EntityFrameworkCore;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 

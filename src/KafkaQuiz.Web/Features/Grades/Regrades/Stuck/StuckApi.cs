@@ -1,10 +1,8 @@
 using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Grades.Regrades.Json;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
 using KafkaQuiz.Web.Platform.Languages;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 

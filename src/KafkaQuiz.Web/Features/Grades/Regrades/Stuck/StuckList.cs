@@ -1,5 +1,4 @@
 using KafkaQuiz.Content.Labs;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Regrades;
 using KafkaQuiz.Labs.Observations;
 using KafkaQuiz.Web.Features.Classes;

@@ -1,11 +1,8 @@
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Privacy;
 using KafkaQuiz.Labs.Observations;
 using KafkaQuiz.Web.Features.Accounts.Privacy.Accesses;
 using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Grades.Regrades.Pages;
-using KafkaQuiz.Web.Platform.Host;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Grades.Regrades.Stuck;
 

@@ -1,10 +1,8 @@
 using System.Globalization;
 using KafkaQuiz.Assessment.Totals;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Assignments;
 using KafkaQuiz.Web.Features.Teaching.Overview;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Grades.Totals.Json;
 

@@ -1,6 +1,5 @@
 using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Statistics.Items;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis.OfClasses;
 

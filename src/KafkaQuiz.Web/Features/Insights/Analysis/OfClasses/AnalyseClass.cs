@@ -4,7 +4,6 @@ using KafkaQuiz.Content;
 using KafkaQuiz.Content.Labs.Rules;
 using KafkaQuiz.Data.Analysis;
 using KafkaQuiz.Data.Attempts;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Statistics;
@@ -13,7 +12,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Exams.Live;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Languages;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis.OfClasses;
 

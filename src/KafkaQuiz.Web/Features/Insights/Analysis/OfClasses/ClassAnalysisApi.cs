@@ -4,7 +4,6 @@ using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Exams.Live;
 using KafkaQuiz.Web.Features.Quizzes;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis.OfClasses;
 

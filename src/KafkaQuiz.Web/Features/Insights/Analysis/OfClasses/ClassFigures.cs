@@ -1,6 +1,5 @@
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Statistics;
 using KafkaQuiz.Statistics.Items;

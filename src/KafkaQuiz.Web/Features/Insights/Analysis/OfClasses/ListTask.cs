@@ -1,6 +1,5 @@
 using System.Security.Claims;
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Data.Classes.Results;
 using KafkaQuiz.Data.Reading;
 using KafkaQuiz.Labs.Verdicts;

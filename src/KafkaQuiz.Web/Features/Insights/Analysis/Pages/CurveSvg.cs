@@ -4,7 +4,6 @@ using KafkaQuiz.Statistics;
 using KafkaQuiz.Statistics.Items;
 using KafkaQuiz.Web.Platform.Markdown.Figures;
 using Microsoft.AspNetCore.Components;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Analysis.Pages;
 

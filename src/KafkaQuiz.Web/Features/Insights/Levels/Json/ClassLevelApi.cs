@@ -3,7 +3,6 @@ using KafkaQuiz.Data.Levels;
 using KafkaQuiz.Web.Features.Classes.Json;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels.Json;
 

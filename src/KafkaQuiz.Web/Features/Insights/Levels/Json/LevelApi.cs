@@ -8,8 +8,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Features.Quizzes.Json;
 using KafkaQuiz.Web.Platform.Api;
-using Microsoft.AspNetCore.Http.HttpResults;
-using static KafkaQuiz.Web.Platform.Languages.Language;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels.Json;
 

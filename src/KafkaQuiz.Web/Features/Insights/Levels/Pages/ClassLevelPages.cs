@@ -1,5 +1,4 @@
 using KafkaQuiz.Web.Features.Classes.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Insights.Levels.Pages;
 

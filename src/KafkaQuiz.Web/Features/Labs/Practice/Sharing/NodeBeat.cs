@@ -1,4 +1,3 @@
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Nodes;
 
 namespace KafkaQuiz.Web.Features.Labs.Practice.Sharing;

@@ -1,8 +1,6 @@
 using KafkaQuiz.Data.Lti;
 using KafkaQuiz.Web.Features.Accounts;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Host.Repeats;
-using Microsoft.AspNetCore.Http.HttpResults;
 using Microsoft.AspNetCore.Mvc;
 
 namespace KafkaQuiz.Web.Features.Lti.Registering.Pages;

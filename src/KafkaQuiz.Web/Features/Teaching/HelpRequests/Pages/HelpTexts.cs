@@ -1,5 +1,3 @@
-using static KafkaQuiz.Web.Platform.Languages.Language;
-
 namespace KafkaQuiz.Web.Features.Teaching.HelpRequests.Pages;
 
 /// <summary>What learners are told about who can see their workspace.</summary>

@@ -5,7 +5,6 @@ using KafkaQuiz.Web.Features.Classes;
 using KafkaQuiz.Web.Features.Classes.Pages;
 using KafkaQuiz.Web.Features.Labs.Watching;
 using KafkaQuiz.Web.Features.Quizzes.Questions;
-using KafkaQuiz.Web.Platform.Host;
 using KafkaQuiz.Web.Platform.Layout;
 
 namespace KafkaQuiz.Web.Features.Teaching.Lessons.Pages;

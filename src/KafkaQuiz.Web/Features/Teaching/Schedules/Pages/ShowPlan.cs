@@ -1,6 +1,5 @@
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Completion.OfClasses.Pages;
-using KafkaQuiz.Web.Platform.Host;
 
 namespace KafkaQuiz.Web.Features.Teaching.Schedules.Pages;
 

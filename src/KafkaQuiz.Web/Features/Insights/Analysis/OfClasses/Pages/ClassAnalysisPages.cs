@@ -1,5 +1,4 @@
 using KafkaQuiz.Data.Analysis;
-using KafkaQuiz.Data.Classes;
 using KafkaQuiz.Web.Features.Classes.Enrolment;
 using KafkaQuiz.Web.Features.Grades.WorkLogs;
 using KafkaQuiz.Web.Features.Insights.Analysis.Pages;

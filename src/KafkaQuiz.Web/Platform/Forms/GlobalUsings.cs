@@ -1,2 +1,0 @@
-// Nearly every feature reads forms.
-global using KafkaQuiz.Web.Platform.Forms;

@@ -1,7 +1,7 @@
 namespace KafkaQuiz.Content.Labs;
 
 /// <summary>A lab as it is authored. <see cref="For"/> fills in a learner's variables.</summary>
-public closed record LabDefinition
+public abstract record LabDefinition
 {
     /// <summary>Unique among labs: <c>manual-commit</c>. Never reused, never renamed.</summary>
     public required string Id { get; init; }

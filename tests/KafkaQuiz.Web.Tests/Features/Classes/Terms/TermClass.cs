@@ -182,9 +182,9 @@ internal sealed class TermClass
         var learner = new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.NameIdentifier, $"{user}")], "test"));
         var begun = await services.GetRequiredService<StartAssignment>().HandleAsync(
             learner, Id, exam, Guid.NewGuid(), accessCode: null, address: null, Token);
-        Assert.True(begun.IsDone);
+        var work = Assert.IsType<BegunWork>(begun.Value);
         if (!answers) return;
-        var attempt = begun.Value!.Attempt!.Value;
+        var attempt = work.Attempt!.Value;
         var asked = await services.GetRequiredService<AttemptReader>().VariantsAsync(user, attempt, Token);
         List<SaveResponses.Item> given =
         [

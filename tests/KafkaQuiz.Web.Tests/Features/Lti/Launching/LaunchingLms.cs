@@ -93,7 +93,8 @@ internal sealed class LaunchingLms : IAsyncDisposable
     {
         await using var scope = _site.Services.CreateAsyncScope();
         var registrations = scope.ServiceProvider.GetRequiredService<ManageRegistrations>();
-        RegistrationId = (await registrations.SaveAsync(RegistrationId == Guid.Empty ? null : RegistrationId, form, Token)).Value!.Id;
+        var saved = await registrations.SaveAsync(RegistrationId == Guid.Empty ? null : RegistrationId, form, Token);
+        RegistrationId = Assert.IsType<RegisteredLms>(saved.Value).Id;
     }
 
     /// <summary>Adds a person whose address no other test uses.</summary>

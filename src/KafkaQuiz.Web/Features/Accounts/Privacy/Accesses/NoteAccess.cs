@@ -111,7 +111,7 @@ internal sealed class NoteAccess(IDatabaseReader reader, IDurableWriter writer, 
         http.Response.Headers.RetryAfter = "5";
         return http.Request.Path.StartsWithSegments("/api")
             ? TypedResults.Problem(AccessTexts.NotNoted, statusCode: StatusCodes.Status503ServiceUnavailable)
-            : new RazorComponentResult<NotNotedPage>(new { }) { StatusCode = StatusCodes.Status503ServiceUnavailable };
+            : new RazorComponentResult<NotNotedPage>() { StatusCode = StatusCodes.Status503ServiceUnavailable };
     }
 }
 

@@ -166,7 +166,7 @@ internal static class EditorFields
             Select("extra", T("그 밖의 설정", "Other settings"), ("", T("오답 처리", "Count as wrong")), ("allow", T("허용", "Allow"))),
             Scoring(AllOrNothing(""), ("per-line", T("줄마다", "Per line"))),
         ],
-        _ =>
+        QuestionKind.Assignment =>
         [
             Select("of", T("배정할 것", "What to assign"), ("partitions", T("파티션", "Partitions")), ("replicas", T("복제본", "Replicas"))),
             new("items", T("파티션 (한 줄에 하나씩)", "Partitions (one per line)"), FieldType.Lines),

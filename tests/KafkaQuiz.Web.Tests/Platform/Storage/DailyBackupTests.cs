@@ -166,7 +166,7 @@ public sealed class DailyBackupTests : IDisposable
         var settings =
             SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection([new("KAFKAQUIZ_DATA", data)]).Build()).Settings!;
         var builder = Microsoft.AspNetCore.Builder.WebApplication.CreateSlimBuilder();
-        builder.Services.AddSingleton(settings).AddSingleton(engine);
+        builder.Services.AddSingleton(settings).AddSingleton(engine).AddSingleton(typeof(Scoped<>)).AddSingleton<PrepareDatabase>();
         await using var app = builder.Build();
 
         var refused = await Assert.ThrowsAsync<EmptiedDatabaseException>(app.MigrateDatabaseAsync);

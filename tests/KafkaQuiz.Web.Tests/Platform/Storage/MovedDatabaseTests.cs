@@ -17,7 +17,7 @@ public sealed class MovedDatabaseTests
         var settings = SettingsReader.Read(new ConfigurationBuilder().AddInMemoryCollection([new("KAFKAQUIZ_DATA", data.FullName)]).Build())
             .Settings!;
         var builder = WebApplication.CreateSlimBuilder();
-        builder.Services.AddSingleton(settings).AddSingleton(engine);
+        builder.Services.AddSingleton(settings).AddSingleton(engine).AddSingleton(typeof(Scoped<>)).AddSingleton<PrepareDatabase>();
         await using var app = builder.Build();
 
         var refused = await Assert.ThrowsAsync<MovedDatabaseException>(app.MigrateDatabaseAsync);

@@ -220,7 +220,7 @@ keywords:
   3.3#order-within: [order guarantee, message order, topic order, partition order]
   3.3#read-in-parallel: [parallel consume]
   3.3#how-many: [how many partitions, many partitions, increase partitions, decrease partitions]
-  "3.4": [partitioner]
+  "3.4": [partitioner, distribute messages partitions, message goes to partition, 메시지 파티션 나누는 기준]
   3.4#key-decides: [partition key, key hash, key order, murmur2]
   3.4#without-a-key: [null key, sticky partitioner, round robin partitioner]
   3.4#your-own-choice: [custom partitioner, specific partition, 파티션 지정, 특정 파티션]

@@ -10,6 +10,7 @@ internal enum SearchKind
     Lab,
     Error,
     Help,
+    Page,
 }
 
 /// <summary>Something that can be found, as plain text in both languages.</summary>

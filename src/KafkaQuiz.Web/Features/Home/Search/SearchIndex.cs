@@ -120,6 +120,9 @@ internal sealed class SearchIndex
         double bestPhrase = document.Keywords.Concat(document.Titles).Where(query.Subject.IsSupersetOf)
             .Select(phrase => phrase.Sum(token => query.Weights[token] * _index.Rarity(token)))
             .DefaultIfEmpty().Max();
+
+        // A page of the site is found only by one of its names: "isolation level" does not ask for the level check.
+        if (document.Entry.Kind == SearchKind.Page && bestPhrase == 0) return new(document.Entry, 0, 0);
         score = (score + (PhraseBonus * bestPhrase)) * KindFactor(document.Entry.Kind);
         if (document.Entry.IsOptional) score *= OptionalChapterFactor;
         if (document.Titles.Exists(query.Subject.SetEquals)) score += ExactTitleBonus * KindFactor(document.Entry.Kind);
@@ -135,12 +138,20 @@ internal sealed class SearchIndex
         _ => 1,
     };
 
-    /// <summary>Puts course material before the guides, and spreads the results of one page. The matches come sorted by score.</summary>
+    /// <summary>
+    /// Puts course material before the guides and the site's pages unless those fit better, and spreads the results of one page. The
+    /// matches come sorted by score.
+    /// </summary>
     private static IEnumerable<SearchEntry> Arrange(List<Match> matches, Language language)
     {
-        double courseCoverage = matches.Where(match => match.Entry.Kind != SearchKind.Help)
+        double courseCoverage = matches.Where(match => match.Entry.Kind is not (SearchKind.Help or SearchKind.Page))
             .Select(match => match.Coverage).DefaultIfEmpty().Max();
-        int Tier(Match match) => match.Entry.Kind != SearchKind.Help ? 1 : match.Coverage >= courseCoverage + GuideLead ? 0 : 2;
+        int Tier(Match match) => match.Entry.Kind switch
+        {
+            SearchKind.Page => match.Coverage >= Math.Max(courseCoverage, GoodCoverage) ? 0 : 3,
+            SearchKind.Help => match.Coverage >= courseCoverage + GuideLead ? 1 : 3,
+            _ => 2,
+        };
 
         return matches.GroupBy(match => match.Entry.Address.In(language).Split('#')[0])
             .SelectMany(page => page.Select((match, rank) => match with { Score = match.Score * Math.Pow(RepeatedPageFactor, rank) }))

@@ -19,14 +19,13 @@ internal static partial class SearchSources
 {
     private const string LearnerGuide = "learner";
 
-
     public static List<SearchEntry> Collect(CourseContent content)
     {
         var paragraphs = NoteParagraphs(content).ToList();
         var optional = content.OptionalNotes.Select(ToEntry);
         IEnumerable<SearchEntry> asMarkdown = [.. Terms(content), .. Settings(paragraphs), .. paragraphs, .. Labs(content), .. optional];
         var asText = asMarkdown.Select(entry => entry with { Title = ToText(entry.Title), Text = ToText(entry.Text) });
-        return [.. asText, .. content.Errors.Select(ToEntry), .. GuideSections()];
+        return [.. asText, .. content.Errors.Select(ToEntry), .. GuideSections(), .. SitePages.Entries];
     }
 
     private static IEnumerable<SearchEntry> Terms(CourseContent content) => content.Glossary

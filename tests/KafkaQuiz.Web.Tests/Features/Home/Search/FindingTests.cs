@@ -45,6 +45,18 @@ public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
         Assert.NotNull((await browser.OpenAsync(address[0])).GetElementById(address[1]));
     }
 
+    [Fact]
+    public async Task Every_page_of_the_site_that_search_offers_exists()
+    {
+        var browser = site.Browser();
+        await browser.SignUpByApiAsync();
+        foreach (var page in SitePages.Entries)
+        {
+            await browser.OpenAsync(page.Address.Ko);
+            Assert.Equal((page.Address.Ko, HttpStatusCode.OK), (browser.Address, browser.Status));
+        }
+    }
+
     [Theory]
     [InlineData("<img src=x> zzzz")]
     [InlineData("((( * \0 \uFFFE")]
@@ -146,7 +158,7 @@ public sealed class FindingTests(TestSite site) : IClassFixture<TestSite>
 
         async Task<List<string>> ListAsync(string query)
         {
-            var links = (await browser.OpenAsync("/labs?" + query)).QuerySelectorAll(".lab-cards a");
+            var links = (await browser.OpenAsync("/labs?" + query)).QuerySelectorAll(".lab-chapter .lab-cards a");
             return [.. links.Select(link => link.GetAttribute("href")!.Split('/')[^1])];
         }
     }

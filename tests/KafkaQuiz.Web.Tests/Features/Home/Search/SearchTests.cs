@@ -69,6 +69,28 @@ public sealed class SearchTests
     public void A_question_about_the_site_finds_the_guide_first() => Assert.Equal(SearchKind.Help, Search("비밀번호 재설정").Entries[0].Kind);
 
     [Theory]
+    [InlineData("모의고사", "/mock-exams")]
+    [InlineData("모의고사는 어디서 보나요?", "/mock-exams")]
+    [InlineData("take a practice test", "/mock-exams")]
+    [InlineData("레벨테스트", "/level")]
+    [InlineData("오답노트", "/review")]
+    [InlineData("delete my account", "/account")]
+    public void A_query_that_names_a_page_of_the_site_finds_it_first(string query, string page) => Assert.Equal(page, Addresses(query)[0]);
+
+    [Fact]
+    public void Every_page_of_the_site_is_found_first_by_each_of_its_names() => Assert.All(SitePages.Entries, page => Assert.All(
+        page.Keywords.Split('\n', StringSplitOptions.RemoveEmptyEntries).Concat([page.Title.Ko, page.Title.En]),
+        name => Assert.Equal(page.Address.Ko, Addresses(name)[0])));
+
+    [Theory]
+    [InlineData("isolation level")]
+    [InlineData("consumer progress")]
+    [InlineData("kafka history")]
+    [InlineData("커밋 기록")]
+    public void A_question_about_Kafka_that_shares_a_word_with_a_page_of_the_site_finds_the_course(string query) =>
+        Assert.DoesNotContain(Search(query).Entries.Take(3), entry => entry.Kind == SearchKind.Page);
+
+    [Theory]
     [InlineData("Kafka Connect", 17)]
     [InlineData("connect", 17)]
     [InlineData("카프카커넥트", 17)]

@@ -6,10 +6,10 @@ namespace KafkaQuiz.Assessment.Progress;
 /// <param name="MinutesNeeded">The daily time in which everything would fit.</param>
 public sealed record DailyPortion(IReadOnlyList<RemainingStep> Today, IReadOnlyList<RemainingStep> LeftOut, double MinutesNeeded)
 {
-    /// <summary>However distant the date, it takes one short practice to finish a day's portion.</summary>
+    /// <summary>However little time the learner has, it takes one short practice to finish a day's portion.</summary>
     private const double MinDailyMinutes = SectionProgress.EnoughToKnow * StudyMinutes.PerQuestion;
 
-    /// <summary>Divides the steps evenly among the days, up to the time that the learner has.</summary>
+    /// <summary>Fills each day with the learner's time, so more than is needed finishes the course early.</summary>
     /// <param name="steps">In the recommended order.</param>
     /// <param name="days">Counting today and the target date; 1 or more.</param>
     /// <param name="minutesPerDay">The time that the learner has.</param>
@@ -21,7 +21,7 @@ public sealed record DailyPortion(IReadOnlyList<RemainingStep> Today, IReadOnlyL
         double needed = (remaining + minutesSpentToday) / days;
         if (minutesSpentToday > needed) needed = remaining / (days - 1);
 
-        int today = CountFitting(steps, Math.Min(needed, minutesPerDay) - minutesSpentToday);
+        int today = CountFitting(steps, minutesPerDay - minutesSpentToday);
         if (minutesSpentToday < MinDailyMinutes) today = Math.Max(today, 1);
 
         double available = Math.Max(0, minutesPerDay - minutesSpentToday) + ((double)minutesPerDay * (days - 1));

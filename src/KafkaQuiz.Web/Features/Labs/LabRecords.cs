@@ -15,10 +15,10 @@ internal sealed class LabRecords(KafkaQuizDbContext database, ResultWriter resul
     public async Task<IReadOnlyCollection<string>> OfAsync(Guid learner, CancellationToken cancellationToken) =>
         await database.Set<LabCompletion>().Where(completion => completion.LearnerId == learner).Select(completion => completion.LabId).ToListAsync(cancellationToken);
 
-    /// <summary>The ids of the labs in which the learner has a session.</summary>
+    /// <summary>The lab's id for each session of the learner, the latest first.</summary>
     public Task<List<string>> ListStartedAsync(Guid learner, CancellationToken cancellationToken) => database.Set<LabSession>()
         .Where(session => session.LearnerId == learner && session.LabId != LabSession.PlaygroundId)
-        .Select(session => session.LabId).Distinct().ToListAsync(cancellationToken);
+        .OrderByDescending(session => session.StartedAt).Select(session => session.LabId).ToListAsync(cancellationToken);
 
     /// <summary>Whether the learner completed the session's lab at some time. In an exam, only work during it counts.</summary>
     public async Task<bool> IsPassedAsync(LabRun run, CancellationToken cancellationToken)

@@ -48,4 +48,19 @@ public sealed class LabStatusTests(TestSite site) : IClassFixture<TestSite>
 
         Assert.Equal("/labs/first-event", browser.Page.QuerySelector(".lab-cards a")!.GetAttribute("href"));
     }
+
+    [Fact]
+    public async Task The_list_of_labs_shows_the_next_and_the_unfinished_ones_and_folds_the_rest_unless_it_is_filtered()
+    {
+        var browser = site.Browser();
+        await browser.OpenAsync("/labs/capacity");
+        await browser.SubmitAsync("/labs/capacity/start");
+
+        var page = await browser.OpenAsync("/labs");
+
+        var next = page.QuerySelectorAll(".next-labs a").Select(lab => lab.GetAttribute("href"));
+        Assert.Equal(["/labs/first-event", "/labs/capacity"], next);
+        Assert.Equal(TestSite.RealCourse.Full.Labs.Count, page.QuerySelectorAll(".lab-chapter:not([open]) .card").Length);
+        Assert.Empty((await browser.OpenAsync("/labs?chapter=4")).QuerySelectorAll("main details:not([open]), .next-labs"));
+    }
 }

@@ -2,16 +2,24 @@ using KafkaQuiz.Content.Labs;
 
 namespace KafkaQuiz.Web.Features.Labs.Pages;
 
-internal enum LabListState
+/// <summary>How far the reader is with a lab.</summary>
+public enum LabListState
 {
+    /// <summary>Never started.</summary>
     New,
+
+    /// <summary>Started, and never completed.</summary>
     Started,
+
+    /// <summary>Completed at some time.</summary>
     Done,
 }
 
 /// <summary>The filters in the address of the list of labs. Null matches every lab, and so does an unknown value.</summary>
 internal sealed record LabFilter(LabKind? Kind, string? Chapter, LabDifficulty? Difficulty, LabListState? State)
 {
+    public bool IsEmpty => this is (null, null, null, null);
+
     public string Address
     {
         get

@@ -1,4 +1,6 @@
 using System.Security.Claims;
+using KafkaQuiz.Assessment.Progress;
+using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Course;
@@ -49,14 +51,21 @@ internal static class LabPages
 
     public static string Address(string lab) => $"/labs/{lab}";
 
-    private static async Task<IResult> ListAsync(HttpContext http, CurrentCourse course, LabRecords records, CancellationToken cancellationToken) =>
-        LabList.Render(new()
+    private static async Task<IResult> ListAsync(
+        HttpContext http, CurrentCourse course, ProgressReader reader, LabRecords records, CancellationToken cancellationToken)
+    {
+        var content = course.Content;
+        var progress = await reader.OfAsync(content, http.User.FindUserId(), cancellationToken);
+        return LabList.Render(new()
         {
-            Labs = course.Content.Full.Labs,
-            Content = course.Content,
-            Passed = http.User.FindUserId() is { } learner ? await records.OfAsync(learner, cancellationToken) : [],
+            Labs = content.Full.Labs,
+            Content = content,
+            Passed = progress.PassedLabs,
+            Next = CourseWalk.List(content, progress.Course, progress.PassedLabs)
+                .FirstOrDefault(item => item.Step?.Kind == NextKind.DoLab)?.Step?.Scope,
             Started = http.User.FindUserId() is { } user ? await records.ListStartedAsync(user, cancellationToken) : [],
         });
+    }
 
     /// <summary>The page; with answers in its address that could not be read, they stand in their fields with what is wrong.</summary>
     private static async Task<IResult> ShowAsync(HttpContext http, string lab, LabView view, CancellationToken cancellationToken)

@@ -28,6 +28,12 @@ public sealed record ChapterProgress(
     /// <summary>When a question of it was last graded or skipped; null before the first.</summary>
     internal DateTimeOffset? LastVisit => Sections.Max(section => section.LastVisit);
 
+    /// <summary>When its quiz was last submitted; null before the first.</summary>
+    internal DateTimeOffset? LastQuizAt { get; init; }
+
+    /// <summary>Whether its quiz was taken, and never passed.</summary>
+    internal bool IsFailed => LastQuiz is not null && !Passed;
+
     internal static ChapterProgress Of(Chapter chapter, CompletionRule rule, IReadOnlyList<SectionProgress> sections, IEnumerable<QuizResult> quizzes)
     {
         QuizResult[] taken = [.. quizzes.OrderBy(quiz => quiz.SubmittedAt)];
@@ -39,7 +45,10 @@ public sealed record ChapterProgress(
             open.Length == 0 ? Fraction.Zero : open.Aggregate((a, b) => a + b) / new Fraction(open.Length, 1),
             best,
             taken.Length == 0 ? null : taken[^1].Share,
-            best is { } share && Passes(share, rule));
+            best is { } share && Passes(share, rule))
+        {
+            LastQuizAt = taken.Length == 0 ? null : taken[^1].SubmittedAt,
+        };
     }
 
     internal static bool Passes(Fraction share, CompletionRule rule) => GradeRounding.Reaches(share, Fraction.Of(rule.ChapterPass));

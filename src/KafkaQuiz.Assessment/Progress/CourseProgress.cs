@@ -25,6 +25,16 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
     /// <summary>When the learner completed each lab.</summary>
     public IReadOnlyDictionary<string, DateTimeOffset> LabTimes { get; init; } = ReadOnlyDictionary<string, DateTimeOffset>.Empty;
 
+    /// <summary>When the learner last finished each starter level, by the id of its scene.</summary>
+    public IReadOnlyDictionary<string, DateTimeOffset> StarterLevelTimes { get; init; } = ReadOnlyDictionary<string, DateTimeOffset>.Empty;
+
+    /// <summary>Where the mock exam lost most, if the learner has answered nothing since; else null.</summary>
+    internal MockExamLoss? MockExamLoss { get; private init; }
+
+    /// <summary>When the learner last answered or skipped a question, or completed a lab; null if never.</summary>
+    internal DateTimeOffset? LastWork => AllChapters.SelectMany(chapter => new[] { chapter.LastActivity, chapter.LastVisit })
+        .Concat(LabTimes.Values.Select(at => (DateTimeOffset?)at)).Max();
+
     /// <summary>Whether the learner has answered or skipped a question, taken a quiz or completed a lab.</summary>
     public bool HasBegun =>
         LabTimes.Count > 0 || AllChapters.Any(chapter => chapter.Started || chapter.Sections.Any(section => section.Skipped > 0));
@@ -65,6 +75,7 @@ public sealed record CourseProgress(IReadOnlyList<ChapterProgress> Chapters, IRe
         return new(chapters, labs, CompletionRecord.IsDue(content, byChapter.SelectMany(taken => taken), passedLabs))
         {
             OptionalChapters = [.. content.Course.OptionalChapters.Select(Measure)],
+            MockExamLoss = MockExamLoss.FindInLatestWork(content, last.Values, skipped),
         };
     }
 

@@ -15,6 +15,9 @@ public sealed record GradeEntry(string QuestionId, Fraction Fraction, DateTimeOf
     /// <summary>A mock exam asks about the whole course, so its answers do not say where the learner is working.</summary>
     public bool IsFromMockExam { get; init; }
 
+    /// <summary>The queue chooses what a review or the practice of an idea asks, so its answers are no turn to another chapter.</summary>
+    public bool IsFromReview { get; init; }
+
     /// <summary>Points of the question as asked, above 0.</summary>
     public decimal MaxPoints { get; init; } = 1;
 

@@ -27,14 +27,27 @@ public sealed class LearningPath(CourseContent content, CourseProgress progress)
     /// <summary>Where the learner last answered or skipped a question, or completed a lab of the course; null if nowhere.</summary>
     internal PathPosition? FindPosition()
     {
-        var labs =
-            from completed in progress.LabTimes
-            let position = content.Lab(completed.Key) is { } lab ? FindPosition(lab) : null
-            where position is not null
-            orderby completed.Key
-            select (Position: position, At: (DateTimeOffset?)completed.Value);
         var questions = progress.Chapters.Select(chapter => (Position: new PathPosition(chapter, null), At: chapter.LastVisit));
-        return labs.Concat(questions).Where(visit => visit.At is not null).OrderByDescending(visit => visit.At).FirstOrDefault().Position;
+        return ListLabVisits().Concat(questions).Where(visit => visit.At is not null)
+            .OrderByDescending(visit => visit.At).FirstOrDefault().Position;
+    }
+
+    /// <summary>
+    /// The chapter whose quiz the learner has failed and not turned away from; null if none. Reviews, mock exams and work in chapters
+    /// that are passed are no turn.
+    /// </summary>
+    internal ChapterProgress? FindRetake()
+    {
+        if (!progress.Chapters.Any(chapter => chapter.IsFailed)) return null;
+
+        var turns = progress.Chapters.Select(chapter => (Chapter: chapter, At: chapter.LastQuizAt))
+            .Concat(progress.Chapters.Where(chapter => !chapter.Passed)
+                .Select(chapter => (Chapter: chapter, At: chapter.Sections.Max(section => section.LastChosen))))
+            .Concat(ListLabVisits().Where(lab => !lab.Position.Chapter.Passed).Select(lab => (lab.Position.Chapter, lab.At)));
+        if (turns.MaxBy(turn => turn.At).Chapter is { IsFailed: true } failed) return failed;
+
+        // Practising one of its ideas is a way back to it.
+        return FindPosition()?.Chapter is { IsFailed: true } here ? here : null;
     }
 
     /// <summary>The chapters that are not passed. Those that a level check found known are left out until no other remains.</summary>
@@ -44,6 +57,13 @@ public sealed class LearningPath(CourseContent content, CourseProgress progress)
         if (open.Exists(chapter => !chapter.IsKnown)) open.RemoveAll(chapter => chapter.IsKnown);
         return open;
     }
+
+    private IEnumerable<(PathPosition Position, DateTimeOffset? At)> ListLabVisits() =>
+        from completed in progress.LabTimes
+        let position = content.Lab(completed.Key) is { } lab ? FindPosition(lab) : null
+        where position is not null
+        orderby completed.Key
+        select (position, (DateTimeOffset?)completed.Value);
 
     private PathPosition? FindPosition(LabDefinition lab)
     {

@@ -60,6 +60,9 @@ public sealed record SectionProgress(
     /// <summary>When a question was last graded or skipped outside a mock exam; null before the first.</summary>
     internal DateTimeOffset? LastVisit { get; init; }
 
+    /// <summary>When a question was last graded outside a mock exam and a review; null before the first.</summary>
+    internal DateTimeOffset? LastChosen { get; init; }
+
     /// <summary>Questions that are asked no more and that the learner had graded. Their marks count like those of the others.</summary>
     public int Retired { get; private init; }
 
@@ -102,9 +105,10 @@ public sealed record SectionProgress(
         }
 
         var studied = asked.Concat(retired).Select(question => last.GetValueOrDefault(question.Id))
-            .Where(grade => grade is { IsFromMockExam: false });
+            .Where(grade => grade is { IsFromMockExam: false }).ToList();
         var visits = skipped.Select(question => (DateTimeOffset?)skips![question.Id]).Concat(studied.Select(grade => grade?.GradedAt));
-        return whole with { Skipped = skipped.Length, LastVisit = visits.Max() };
+        var chosen = studied.Where(grade => grade is { IsFromReview: false }).Max(grade => grade?.GradedAt);
+        return whole with { Skipped = skipped.Length, LastVisit = visits.Max(), LastChosen = chosen };
     }
 
     private static SectionProgress Of(

@@ -18,6 +18,9 @@ public static class UserPreferences
     /// <summary>Begins the name of one row for each chosen optional chapter, whose value is the chapter's number.</summary>
     public const string OptionalChapter = "OptionalChapter.";
 
+    /// <summary>Followed by a scene's id, names the row that says when the user last finished that starter level.</summary>
+    public const string StarterLevel = "StarterLevel.";
+
     /// <summary>All choices of a user.</summary>
     public static ValueTask<List<(string Name, string? Value)>> ListAsync(IReadTransaction database, Guid user) => database.QueryAsync(
         """SELECT "Name", "Value" FROM "UserTokens" WHERE "UserId" = @p1 AND "LoginProvider" = @p2""",

@@ -34,6 +34,7 @@ public static class ProgressReads
             {
                 AttemptId = row.GetGuid(3),
                 IsFromMockExam = (AttemptKind)row.GetInt32(4) == AttemptKind.MockExam,
+                IsFromReview = (AttemptKind)row.GetInt32(4) == AttemptKind.Review,
             },
             learner);
 

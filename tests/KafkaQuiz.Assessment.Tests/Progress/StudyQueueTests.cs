@@ -4,6 +4,7 @@ using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Assessment.Tests.Replay;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.Questions;
+using KafkaQuiz.Content.Scenes;
 
 namespace KafkaQuiz.Assessment.Tests.Progress;
 
@@ -12,13 +13,16 @@ public sealed class StudyQueueTests
 {
     private readonly List<GradeEntry> _grades = [];
     private readonly List<QuizResult> _quizzes = [];
+    private readonly Dictionary<string, DateTimeOffset> _labs = [];
+    private readonly Dictionary<string, DateTimeOffset> _levels = [];
     private DateTimeOffset _now = DateTimeOffset.UnixEpoch;
 
     private static CourseContent Course => BankReplayTests.Course;
 
-    private CourseProgress Progress => CourseProgress.Of(Course, _grades, _quizzes, []);
+    private CourseProgress Progress =>
+        CourseProgress.Of(Course, _grades, _quizzes, _labs.Keys) with { LabTimes = _labs, StarterLevelTimes = _levels };
 
-    private StudySituation Situation => new(Progress, []);
+    private StudySituation Situation => new(Progress, _labs.Keys);
 
     [Theory]
     [InlineData("4.1", 14, 60)]
@@ -149,7 +153,7 @@ public sealed class StudyQueueTests
         Answer(Course.Bank("2.1").Take(4), right: 4);
         _quizzes.Add(new(2, new Fraction(1, 5), _now));
 
-        Assert.Equal("1.2", Create(Situation).Items.First().Idea?.Section.Id);
+        Assert.Equal("1.2", Create(Situation).Items.First(item => item.Chapter == 1).Idea?.Section.Id);
         Assert.DoesNotContain(Progress.Chapters.SelectMany(chapter => chapter.Sections), section => section.IsKnown);
     }
 
@@ -179,29 +183,139 @@ public sealed class StudyQueueTests
         Assert.Equal([QueueKind.Review], ListKinds(due with { Progress = Progress with { Complete = true } }, 1));
     }
 
+    [Theory]
+    [InlineData(4, null, null)]
+    [InlineData(4, 3, null)]
+    [InlineData(4, 3, 2)]
+    [InlineData(4, null, 2)]
+    [InlineData(2, 7, null)]
+    [InlineData(9, 1, 14)]
+    public void A_failed_chapter_leads_to_its_quiz_past_reviews_and_what_a_passed_chapter_left(int failed, int? passed, int? days)
+    {
+        if (passed is { } earlier)
+        {
+            TakeQuiz(earlier, right: 14);
+            Answer(Course.Bank($"{earlier}.2").Take(5), right: 0);
+        }
+
+        TakeQuiz(failed, right: 6);
+
+        QueueItem item;
+        do
+        {
+            item = Create(Situation with { Days = days is { } count ? new(count, 60, 0) : null }).Items.First();
+            Assert.Equal(failed, item.Chapter);
+            Master(item);
+            Answer(Course.Bank("5.1").Take(1), right: 1, isReview: true);
+        }
+        while (item.Step!.Kind != NextKind.TakeChapterQuiz);
+
+        Assert.Equal(passed ?? 5, Create(Situation).Items.First().Chapter);
+    }
+
     [Fact]
-    public void After_any_history_the_queue_ends_repeats_nothing_and_agrees_with_the_portion_and_the_weak_sections()
+    public void A_failed_chapter_lets_go_of_a_learner_who_turns_to_another_and_passes_it()
+    {
+        TakeQuiz(9, right: 2);
+        Answer(Course.Bank("2.1").Take(1), right: 1);
+        Assert.Equal(2, Create(Situation).Items.First().Chapter);
+
+        TakeQuiz(2, right: 20);
+
+        Assert.Equal([2, 1, 3, 4, 5, 6, 7, 8, 9], RemainingStep.From(Create(Situation).Items).Select(step => step.Chapter).Distinct());
+    }
+
+    [Theory]
+    [InlineData("4.5", 4, 1)] // Weak, so one of its ideas.
+    [InlineData("4.5", 2, 0)] // Too few answers to be weak.
+    [InlineData("17.2", 3, 0)] // In an optional chapter that is not added.
+    [InlineData("6.1", 8, 6)] // Known in spite of the loss.
+    public void After_a_mock_exam_the_section_that_lost_most_is_first_until_other_work_is_done(string section, int asked, int right)
+    {
+        TakeQuiz(3, right: 6);
+        SitMockExam([.. Course.Bank(section).Take(asked), Course.Bank("1.2")[0]], right);
+        var dayIsDone = Situation with { Days = new(14, 60, 90), ReviewQuestions = 5 };
+        var complete = dayIsDone with { Progress = Progress with { Complete = true } };
+
+        Assert.All([Situation, dayIsDone, complete], situation => Assert.Equal(section, Create(situation).Items.First().Step?.Scope));
+
+        _labs["first-event"] = _now.AddSeconds(1);
+        Assert.DoesNotContain(Create(Situation).Items, item => item.MendsMockExam);
+        _labs.Clear();
+        Answer(Course.Bank("2.1").Take(1), right: 1);
+        Assert.DoesNotContain(Create(Situation).Items, item => item.MendsMockExam);
+    }
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("123", 4)]
+    [InlineData("6", 1)]
+    [InlineData("13", 4)]
+    [InlineData("1231", 4)]
+    [InlineData("12456", 3)]
+    [InlineData("654321", null)]
+    public void After_a_starter_level_comes_the_next_that_is_not_finished(string finished, int? next)
+    {
+        foreach (char number in finished) FinishLevel(number - '0');
+
+        Assert.Equal(next, Create(Situation).Items.First().StarterLevel?.Level!.Number);
+    }
+
+    [Fact]
+    public void After_any_history_the_queue_ends_repeats_nothing_agrees_with_the_portion_and_follows_up_the_latest_work()
     {
         var sections = Course.Course.Sections.ToList();
         var random = new Random(111);
-        for (int round = 0; round < 60; round++)
+        var (retakes, levels, losses) = (0, 0, 0);
+        for (int round = 0; round < 120; round++)
         {
-            if (random.Next(4) == 0) TakeQuiz(random.Next(1, 10), random.Next(21));
-            else Answer(Course.Bank(sections[random.Next(sections.Count)].Id).Take(random.Next(1, 8)), random.Next(8));
+            // A long history has passed every chapter and finished every level.
+            if (round % 30 == 0) StartOver();
+            int turn = random.Next(8);
+            int chapter = random.Next(1, 10);
+            if (turn < 2) TakeQuiz(chapter, random.Next(21));
+            else if (turn == 2) FinishLevel(random.Next(1, 7));
+            else if (turn == 3) SitMockExam(new MockExamDraw(Course, Course.MockExams[round % 2]).Draw((ulong)round), random.Next(30, 60));
+            else Answer(Course.Bank(sections[random.Next(sections.Count)].Id).Take(random.Next(1, 8)), random.Next(8), isReview: turn == 4);
             var situation = Situation with { Days = new(random.Next(1, 30), 60, random.Next(70)), ReviewQuestions = random.Next(3) };
 
             var queue = Create(situation);
 
             var items = queue.Items.ToList();
             Assert.Equal(NextKind.Refresh, items[^1].Step?.Kind);
-            Assert.Distinct(items.Select(item => (item.Step?.Kind, item.Step?.Scope)));
+            Assert.Distinct(items.Select(item => (item.Step?.Kind, item.Step?.Scope ?? $"{item.Kind}")));
             Assert.Equal(queue.Portion!.Today, RemainingStep.From(items).Take(queue.Portion.Today.Count));
             Assert.Equal(
                 situation.Progress.Weak.Select(section => section.Section.Id).Order(),
-                items.Where(item => item.Idea is not null).Select(item => item.Step!.Scope).Order());
+                items.Where(item => item is { Idea: not null, Chapter: <= 9 }).Select(item => item.Step!.Scope).Order());
             Assert.Equal(CertificateSteps.From(Course, situation.Progress).Left, items.Count(
                 item => item is { IsRequired: true, Step.Kind: NextKind.DoLab or NextKind.TakeChapterQuiz }));
+
+            Assert.Equal(turn == 2 && _levels.Count < 6, items[0].Kind == QueueKind.StarterLevel);
+            if (items[0].StarterLevel is { } level)
+            {
+                levels++;
+                Assert.DoesNotContain(level.Id, _levels.Keys);
+            }
+
+            if (turn == 3)
+            {
+                losses++;
+                var missed = _grades.Where(grade => grade.GradedAt == _now && grade.Fraction == Fraction.Zero)
+                    .CountBy(grade => grade.QuestionId.Split('/')[0]).ToDictionary();
+                Assert.Equal(missed.Values.Max(), missed[items[0].Step!.Scope]);
+            }
+
+            if (turn < 2 && !situation.Progress.Chapters[chapter - 1].Passed)
+            {
+                retakes++;
+                var steps = items.Where(item => item.Step is not null).ToList();
+                int quiz = steps.FindIndex(item => item.Step!.Kind == NextKind.TakeChapterQuiz);
+                Assert.All(steps[..(quiz + 1)], item => Assert.Equal(chapter, item.Chapter));
+            }
         }
+
+        Assert.All([retakes, levels, losses], count => Assert.InRange(count, 5, 120));
     }
 
     private static StudyQueue Create(StudySituation situation) => StudyQueue.Create(Course, situation);
@@ -212,10 +326,36 @@ public sealed class StudyQueueTests
     private static IEnumerable<Question> ListQuestions(string section, string objective) =>
         Course.Bank(section).Where(question => question.Info.Objective == objective);
 
-    private void Answer(IEnumerable<Question> questions, int right)
+    private void Answer(IEnumerable<Question> questions, int right, bool isReview = false) =>
+        _grades.AddRange(Grade(questions, right).Select(grade => grade with { IsFromReview = isReview }));
+
+    private void SitMockExam(IEnumerable<Question> questions, int right)
+    {
+        var attempt = Guid.NewGuid();
+        _grades.AddRange(Grade(questions, right).Select(grade => grade with { AttemptId = attempt, IsFromMockExam = true }));
+    }
+
+    private List<GradeEntry> Grade(IEnumerable<Question> questions, int right)
     {
         _now = _now.AddMinutes(1);
-        _grades.AddRange(questions.Select((question, index) => new GradeEntry(question.Id, new Fraction(index < right ? 1 : 0, 1), _now)));
+        return [.. questions.Select((question, index) => new GradeEntry(question.Id, new Fraction(index < right ? 1 : 0, 1), _now))];
+    }
+
+    private void FinishLevel(int number) => _levels[Course.Scenes.ListLevels()[number - 1].Id] = _now = _now.AddMinutes(1);
+
+    private void Master(QueueItem item)
+    {
+        var step = item.Step!;
+        if (step.Kind == NextKind.DoLab) _labs.Add(step.Scope, _now = _now.AddMinutes(1));
+        else if (step.Kind == NextKind.TakeChapterQuiz) TakeQuiz(item.Chapter!.Value, right: 20);
+        else Answer(Course.Bank(step.Scope), int.MaxValue, isReview: item.Idea is not null);
+    }
+
+    private void StartOver()
+    {
+        _grades.Clear();
+        _quizzes.Clear();
+        _levels.Clear();
     }
 
     private void TakeQuiz(int number, int right)

@@ -43,6 +43,12 @@ internal static class CourseOrder
     {
         var path = new LearningPath(content, progress);
         var position = path.FindPosition();
+        if (path.FindRetake() is { HasQuestions: true } failed)
+        {
+            var lastLab = position?.Lab is { } latest && latest.Id != content.Course.FirstLab ? latest : null;
+            return InChapter(content, failed, passedLabs, lastLab?.Section);
+        }
+
         if (!allowsDetour && position?.Chapter is { Passed: false } detour && !ReferenceEquals(detour, path.ListOpen().FirstOrDefault()))
             position = null;
         if (position is { Lab: { } done, Chapter: { HasQuestions: true, Passed: false } here })

@@ -13,9 +13,11 @@ internal static class CourseWalk
 
         // The order goes on from the latest activity, so the assumed work must be later than any real work.
         var time = DateTimeOffset.MaxValue.AddYears(-1);
+        var loss = FindMockExamLoss(content, progress);
         while (CourseOrder.FindNext(content, progress, labs, allowsDetour) is { } step)
         {
-            var item = WeakSpots.FindBefore(content, progress, step) ?? Describe(content, progress, step);
+            var item = loss ?? WeakSpots.FindBefore(content, progress, step) ?? Describe(content, progress, step);
+            loss = null;
             yield return item with { IsRequired = IsRequired(content, progress, item) };
 
             step = item.Step!;
@@ -29,6 +31,7 @@ internal static class CourseWalk
     public static QueueItem? FindInChapter(
         CourseContent content, CourseProgress progress, ChapterProgress chapter, IReadOnlyCollection<string> passedLabs)
     {
+        if (FindMockExamLoss(content, progress) is { } loss && loss.Chapter == chapter.Chapter.Number) return loss;
         var step = chapter switch
         {
             { Chapter.IsOptional: true } => OptionalSteps.FindInChapter(content, progress, chapter, passedLabs),
@@ -48,6 +51,23 @@ internal static class CourseWalk
         (step.Kind == NextKind.DoLab ? content.Lab(step.Scope)?.Section : step.Scope) is { } scope
             ? int.Parse(scope.Split('.')[0], CultureInfo.InvariantCulture)
             : null;
+
+    /// <summary>The section in which a mock exam lost most, until the learner has done anything else.</summary>
+    private static QueueItem? FindMockExamLoss(CourseContent content, CourseProgress progress)
+    {
+        if (progress.MockExamLoss is not { } loss) return null;
+        var section = progress.AllChapters.SelectMany(chapter => chapter.Sections).FirstOrDefault(one => one.Section.Id == loss.Section);
+        if (section is not { Questions: > 0 }) return null;
+        var answeredAt = progress.AllChapters.Max(chapter => chapter.LastActivity);
+        if (progress.LabTimes.Values.Any(at => at > answeredAt)) return null;
+
+        string lost = loss.Points.ToString("0.##", CultureInfo.InvariantCulture);
+        var step = new NextStep(NextKind.PractiseSection, loss.Section, new(
+            $"모의고사에서 점수를 가장 많이 잃은 곳은 {loss.Section}절입니다({loss.Asked}점 중 {lost}점).",
+            $"Your mock exam lost most points in section {loss.Section}: {lost} of {loss.Asked}."));
+        var item = section.WeakestIdea is null ? Describe(content, progress, step) : WeakSpots.Describe(content, section);
+        return item with { Step = step, MendsMockExam = true };
+    }
 
     private static QueueItem Describe(CourseContent content, CourseProgress progress, NextStep step)
     {
@@ -79,6 +99,7 @@ internal static class CourseWalk
         var before = GetChapter(progress, item.Chapter);
         bool isQuiz = item.Step!.Kind == NextKind.TakeChapterQuiz;
         var after = before with { Passed = before.Passed || isQuiz, Sections = [.. before.Sections.Select(Visit)] };
+        if (isQuiz) after = after with { LastQuizAt = time };
         progress = progress with { Chapters = Replace(progress.Chapters), OptionalChapters = Replace(progress.OptionalChapters) };
         return progress with { Complete = progress.Complete || CertificateSteps.From(content, progress).Left == 0 };
 
@@ -93,6 +114,7 @@ internal static class CourseWalk
                 Answered = section.Questions,
                 LastActivity = time,
                 LastVisit = time,
+                LastChosen = item.Kind == QueueKind.Idea ? section.LastChosen : time,
             };
 
         ChapterProgress[] Replace(IEnumerable<ChapterProgress> chapters) =>

@@ -1,3 +1,5 @@
+using KafkaQuiz.Content.Scenes;
+
 namespace KafkaQuiz.Assessment.Progress.Queue;
 
 /// <summary>Why something is in the <see cref="StudyQueue"/>.</summary>
@@ -8,6 +10,9 @@ internal enum QueueKind
 
     /// <summary>An attempt that is not submitted.</summary>
     Unfinished,
+
+    /// <summary>The starter level that follows the one that the learner has just finished.</summary>
+    StarterLevel,
 
     /// <summary>The weakest idea of a weak section.</summary>
     Idea,
@@ -21,13 +26,21 @@ internal enum QueueKind
 
 /// <summary>One thing to do.</summary>
 /// <param name="Kind">Why it is in the queue.</param>
-/// <param name="Minutes">As <see cref="StudyMinutes"/> estimates it; 0 for class work, which has no estimate.</param>
+/// <param name="Minutes">As <see cref="StudyMinutes"/> estimates it; 0 for class work and levels, which have no estimate.</param>
 internal sealed record QueueItem(QueueKind Kind, double Minutes)
 {
     /// <summary>For a step of the course; for an idea, the practice of its section.</summary>
     public NextStep? Step { get; init; }
 
     public IdeaProgress? Idea { get; init; }
+
+    public PlaygroundScene? StarterLevel { get; init; }
+
+    /// <summary>Whether it is in the section in which the mock exam that the learner has just taken lost most.</summary>
+    public bool MendsMockExam { get; init; }
+
+    /// <summary>Whether it puts a mistake right, which waits neither for tomorrow nor for the review.</summary>
+    public bool IsRemedy => Kind == QueueKind.Idea || MendsMockExam;
 
     /// <summary>How many questions the practice of an idea or the review asks.</summary>
     public int Questions { get; init; }

@@ -19,18 +19,21 @@ internal sealed record StudyQueue(IEnumerable<QueueItem> Items, DailyPortion? Po
         var today = course.Take(Math.Max(stepsToday, 1)).ToList();
 
         // Weak ideas do not wait for tomorrow, even if the portion is done.
-        if (stepsToday == 0 && today is [{ Kind: not QueueKind.Idea }]) today.Clear();
+        if (stepsToday == 0 && today is [{ IsRemedy: false }]) today.Clear();
         var later = course.Skip(today.Count);
 
         if (situation.ReviewQuestions > 0)
         {
             // Reviews never end, so they close the day instead of holding up the way to the certificate.
-            int place = situation.Progress.Complete ? today.TakeWhile(item => item.Kind == QueueKind.Idea).Count() : today.Count;
+            int place = situation.Progress.Complete ? today.TakeWhile(item => item.IsRemedy).Count() : today.Count;
             today.Insert(place, new(QueueKind.Review, situation.ReviewQuestions * StudyMinutes.PerQuestion)
             {
                 Questions = situation.ReviewQuestions,
             });
         }
+
+        if (StarterLevels.FindDue(content, situation.Progress) is { } level)
+            today.Insert(0, new(QueueKind.StarterLevel, 0) { StarterLevel = level });
 
         if (situation.Unfinished is { } work)
         {

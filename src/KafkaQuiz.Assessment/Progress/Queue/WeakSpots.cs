@@ -40,7 +40,7 @@ internal static class WeakSpots
 
     /// <summary>
     /// The idea to practise before a step of the course, or null. Those of chapters that lie ahead wait for their turn, so that a look at
-    /// one does not keep drawing the learner back.
+    /// one does not keep drawing the learner back. Those of passed chapters wait while a failed quiz is to be taken again.
     /// </summary>
     public static QueueItem? FindBefore(CourseContent content, CourseProgress progress, NextStep step)
     {
@@ -49,16 +49,14 @@ internal static class WeakSpots
 
         int? next = CourseWalk.FindChapterNumber(content, step.Otherwise ?? step);
         bool isInOptionalChapter = progress.OptionalChapters.Any(chapter => chapter.Chapter.Number == next);
-        var latest = progress.Chapters.Max(chapter => chapter.LastVisit);
+        bool isRetaking = new LearningPath(content, progress).FindRetake() is not null;
         var due = weak.Where(IsDue).MaxBy(chapter => chapter.LastVisit);
         return due is null ? null : ListIn(content, due).First();
 
         bool IsDue(ChapterProgress chapter)
         {
             if (chapter.Chapter.Number == next) return true;
-            if (isInOptionalChapter || chapter.Chapter.IsOptional) return false;
-            bool hasJustFailedQuiz = chapter.LastQuiz is not null && chapter.LastVisit == latest;
-            return chapter.Passed || hasJustFailedQuiz;
+            return chapter is { Passed: true, Chapter.IsOptional: false } && !isInOptionalChapter && !isRetaking;
         }
     }
 
@@ -73,7 +71,7 @@ internal static class WeakSpots
     private static int CountOwnQuestions(CourseContent content, IdeaProgress idea) =>
         Math.Min(Math.Min(idea.Answered + 1, SectionProgress.EnoughToJudge), content.Bank(idea.Section.Id).Count(idea.Covers));
 
-    private static QueueItem Describe(CourseContent content, SectionProgress weak)
+    public static QueueItem Describe(CourseContent content, SectionProgress weak)
     {
         var idea = weak.WeakestIdea!;
         string section = idea.Section.Id;

@@ -52,6 +52,7 @@ internal sealed class ProgressReader(IDatabaseReader database)
             LabTimes = labs.ToDictionary(StringComparer.Ordinal),
             ChosenGoal = content.Course.Goals.FirstOrDefault(goal => preferences.Contains((UserPreferences.LearningGoal, goal.Id))),
             ChosenChapters = ChooseChapter.ListChosen(preferences),
+            StarterLevelTimes = FinishedLevels.List(preferences),
         };
         if (levelAnswers.Count > 0)
             progress = progress.WithLevels(LevelMap.From([.. content.Course.Chapters.Select(chapter => chapter.Number)], levelAnswers));

@@ -60,7 +60,10 @@ public sealed class StudyQueuePageTests(TestSite site) : IClassFixture<TestSite>
                 Assert.Equal((address, step), (address, ReadStep(await browser.OpenAsync(address))));
 
             if (step.Split('/', '#') is not [_, "sections" or "chapters", var scope, ..]) continue;
-            Assert.StartsWith(step.Split('#')[0], Assert.Single(home.QuerySelectorAll(".map [aria-current]")).GetAttribute("href"));
+
+            // A mock exam may lead to an optional chapter, which the map does not have.
+            if (!TestSite.RealCourse.IsOptional(scope))
+                Assert.StartsWith(step.Split('#')[0], Assert.Single(home.QuerySelectorAll(".map [aria-current]")).GetAttribute("href"));
             Assert.Equal(scope, (await GetAsync(browser, "/progress")).GetProperty("next").GetProperty("scope").GetString());
             if (scope.Split('.') is [var chapter, _]) Assert.Equal(step, ReadStep(await browser.OpenAsync($"/chapters/{chapter}")));
         }

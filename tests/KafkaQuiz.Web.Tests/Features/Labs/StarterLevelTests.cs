@@ -2,6 +2,7 @@ using System.Net;
 using AngleSharp.Html.Dom;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Web.Features.Labs.Playground;
+using KafkaQuiz.Web.Tests.Features.Accounts;
 using KafkaQuiz.Web.Tests.Hosting;
 
 namespace KafkaQuiz.Web.Tests.Features.Labs;
@@ -50,6 +51,38 @@ public sealed class StarterLevelTests(TestSite site) : IClassFixture<TestSite>
         }
 
         Assert.Equal("/sections/1.1", browser.Page.QuerySelector(".level-next a.primary")!.GetAttribute("href"));
+    }
+
+    [Fact]
+    public async Task A_finished_level_is_ticked_moves_to_the_account_and_the_home_page_goes_on_with_the_next()
+    {
+        string email = await site.Browser().SignUpAsync();
+        var browser = await StartAsync("level-send");
+        var home = await browser.OpenAsync("/");
+        Assert.Empty(home.QuerySelectorAll(".level-links .done"));
+        Assert.NotNull(home.QuerySelector(".standing [href='/playground?scene=level-send']"));
+
+        await browser.OpenAsync("/playground");
+        await FinishAsync(browser, Levels[0]);
+        await browser.SubmitAsync("/playground");
+        await browser.SignInAsync(email);
+
+        home = await browser.OpenAsync("/");
+        Assert.Equal(PlaygroundPages.AddressOf(Levels[0]), Assert.Single(home.QuerySelectorAll(".level-links .done")).GetAttribute("href"));
+        Assert.Equal(PlaygroundPages.AddressOf(Levels[1]), home.QuerySelector("[data-step-url]")!.GetAttribute("href"));
+        using var export = await browser.CallAsync(HttpMethod.Get, "/api/v1/me/export");
+        string exported = await export.Content.ReadAsStringAsync(TestContext.Current.CancellationToken);
+        Assert.Contains("level-send", exported, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_last_level_alone_leads_to_the_first()
+    {
+        var browser = await StartAsync(Levels[^1].Id);
+
+        await FinishAsync(browser, Levels[^1]);
+
+        Assert.Equal(Levels[0].Id, browser.Page.QuerySelector(".level-next [name=scene]")!.GetAttribute("value"));
     }
 
     [Fact]
@@ -173,6 +206,11 @@ public sealed class StarterLevelTests(TestSite site) : IClassFixture<TestSite>
     {
         string address = browser.Page.QuerySelector("[data-level]")!.GetAttribute("action")!;
         return line is null ? browser.SubmitAsync(address) : browser.SubmitAsync(address, ("line", line));
+    }
+
+    private static async Task FinishAsync(TestBrowser browser, PlaygroundScene level)
+    {
+        foreach (var step in level.Steps) await PlayAsync(browser, step.IsTyped ? ((SceneAction.Run)step.Action).Command : null);
     }
 
     private static string ReadProblem(TestBrowser browser) => browser.Page.QuerySelector(".level-problem")!.TextContent;

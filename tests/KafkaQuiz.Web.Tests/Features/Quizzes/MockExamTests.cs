@@ -136,10 +136,10 @@ public sealed class MockExamTests(TestSite site) : IClassFixture<TestSite>
     [InlineData("developer", "17.", "1.")]
     [InlineData("developer", "22.1", "4.")]
     [InlineData("administrator", "20.", "3.")]
-    public async Task The_result_and_the_API_name_the_weakest_section_and_the_main_button_is_the_home_pages(string exam, string weakest, string alsoMissed)
+    public async Task The_result_the_API_and_the_home_page_name_the_section_that_lost_most(string exam, string one, string other)
     {
         var (browser, id, variants) = await StartAsync(exam);
-        string[] missed = [weakest, alsoMissed];
+        string[] missed = [one, other];
         await SaveAsync(browser, id, variants.Select((variant, index) =>
             (index + 1, missed.Any(start => variant.QuestionId.StartsWith(start, StringComparison.Ordinal))
                 ? Miss(variant)
@@ -149,8 +149,12 @@ public sealed class MockExamTests(TestSite site) : IClassFixture<TestSite>
         string? section = (await CallAsync(browser, HttpMethod.Get, $"/mock-exams/{id}")).GetProperty("studyFirst").GetString();
         var page = await browser.OpenAsync($"/attempts/{id}");
 
-        Assert.StartsWith(weakest, section, StringComparison.Ordinal);
-        Assert.NotNull(page.QuerySelector($".area-scores a[href='/sections/{section}']"));
+        var lost = Ids(variants).Where(question => missed.Any(start => question.StartsWith(start, StringComparison.Ordinal)))
+            .CountBy(question => question.Split('/')[0]).ToDictionary();
+        Assert.Equal(lost.Values.Max(), lost[section!]);
+        Assert.Equal($"/sections/{section}", ReadStep(page)!.Split('#')[0]);
+        Assert.Contains($"most points in section {section}:", page.QuerySelector(".study-first")!.TextContent, StringComparison.Ordinal);
+        Assert.DoesNotContain("Work on these first", browser.Text, StringComparison.Ordinal);
         Assert.Equal(ReadStep(await browser.OpenAsync("/")), ReadStep(page));
     }
 

@@ -78,7 +78,8 @@ internal sealed class ReadQueue(
         if (progress.Open is not { } open) return null;
         var own = progress.Grades.Where(grade => grade.AttemptId == open.Id).Select(grade => grade.GradedAt).ToList();
         var lastWorked = own.Append(open.StartedAt).Max();
-        bool hasMovedOn = progress.Grades.Select(grade => grade.GradedAt).Concat(progress.Course.LabTimes.Values).Any(at => at > lastWorked);
+        bool hasMovedOn = progress.Grades.Select(grade => grade.GradedAt).Concat(progress.Course.LabTimes.Values)
+            .Concat(progress.Course.StarterLevelTimes.Values).Any(at => at > lastWorked);
         bool cannotWait = open.Kind is AttemptKind.ClassQuiz or AttemptKind.MockExam;
         return new(open.Scope, open.ItemCount - own.Count, IsAbandoned: hasMovedOn && !cannotWait);
     }
@@ -93,6 +94,7 @@ internal sealed class ReadQueue(
             {
                 QueueKind.ClassWork => QueueTexts.Describe(classStep!),
                 QueueKind.Unfinished => await DescribeAsync(progress.Open!, cancellationToken),
+                QueueKind.StarterLevel => QueueTexts.Describe(item.StarterLevel!),
                 QueueKind.Review => QueueTexts.DescribeReview(due),
                 _ => QueueTexts.Describe(item, course.Content),
             };

@@ -47,7 +47,7 @@ internal sealed class ActInPlayground(
                 : await ActAsync(playground.Scene, bench, request, action, cancellationToken);
             if (outcome.Problem is not null) bench.Release(sent);
             else if (request is { Action: "step" or PlaygroundAction.TypeStep, Step: { } step })
-                await playgrounds.MarkStepDoneAsync(user, session, step, CancellationToken.None);
+                await playgrounds.MarkStepDoneAsync(user, playground, step, CancellationToken.None);
             return outcome;
         }
         catch (ObjectDisposedException) when (!ReferenceEquals(benches.FindAwake(session), bench))

@@ -13,9 +13,6 @@ public sealed record LevelView(PlaygroundSession Session, Sketch Now, string Lin
 {
     private const int MaxOutputLength = 1500;
 
-    /// <summary>Whether the learner has begun the course, and so continues from the home page.</summary>
-    public bool HasBegunCourse { get; init; }
-
     /// <summary>The first line of the tool's complaint; empty if it had none.</summary>
     public string Error { get; init; } = "";
 

@@ -3,6 +3,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Labs.Evidence;
 using KafkaQuiz.Labs.Verdicts;
 using KafkaQuiz.Web.Features.Course;
@@ -36,7 +37,8 @@ public sealed record PlaygroundSession(Guid Id, PlaygroundScene? Scene, int? Pre
 /// Finds playgrounds. They are stored as lab sessions, so that their clusters sleep, move between nodes and expire like those of labs.
 /// <see cref="LabSessions"/> never finds one, so nothing can grade it or connect it to another cluster.
 /// </summary>
-internal sealed class PlaygroundSessions(KafkaQuizDbContext database, CurrentCourse course, NoteCatalog notes, TimeProvider time)
+internal sealed class PlaygroundSessions(
+    KafkaQuizDbContext database, IDurableWriter writer, CurrentCourse course, NoteCatalog notes, TimeProvider time)
 {
     private const string PredictionAnswer = "prediction";
 
@@ -69,8 +71,14 @@ internal sealed class PlaygroundSessions(KafkaQuizDbContext database, CurrentCou
         return true;
     }
 
-    public Task MarkStepDoneAsync(Guid user, Guid session, int step, CancellationToken cancellationToken) =>
-        SaveAsync(user, session, StepAnswer(step), new("done", null, time.GetUtcNow()), cancellationToken);
+    /// <summary>A level's last step finishes it. That is kept apart, because the next level replaces this playground.</summary>
+    public async Task MarkStepDoneAsync(Guid user, PlaygroundSession playground, int step, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        if (playground with { DoneSteps = [.. playground.DoneSteps, step] } is { Scene: { Level: not null } level, NextStep: null })
+            await writer.WriteAsync(state => FinishedLevels.StoreAsync(state, user, level.Id, now), cancellationToken);
+        await SaveAsync(user, playground.Id, StepAnswer(step), new("done", null, now), cancellationToken);
+    }
 
     public Task MarkStepTriedAsync(Guid user, Guid session, int step, CancellationToken cancellationToken) =>
         SaveAsync(user, session, TryAnswer(step), new("tried", null, time.GetUtcNow()), cancellationToken);

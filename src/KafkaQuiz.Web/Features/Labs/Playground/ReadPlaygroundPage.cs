@@ -27,8 +27,7 @@ internal sealed class ReadPlaygroundPage(
                         : FormCollection.Empty;
                     var played = await LevelView.ReadAsync(current, level, bench.Bench, hasFailed: problem is not null, form["line"]);
                     var read = await progress.OfAsync(course.Content, http.User.UserId(), cancellationToken);
-                    played = played with { HasBegunCourse = read.Course.HasBegun };
-                    return LevelPage.Render(new() { View = played, Problem = problem }, status);
+                    return LevelPage.Render(new() { View = played, Progress = read, Problem = problem }, status);
                 }
 
                 var view = new PlaygroundView(current, bench, await bench.LookAsync());
@@ -44,6 +43,7 @@ internal sealed class ReadPlaygroundPage(
         // Somebody who goes from one level to another has never heard of a playground, and loses nothing.
         bool isBetweenLevels = wanted?.Level is not null && current?.Scene?.Level is not null;
         bool warns = isKept && !isBetweenLevels;
-        return PlaygroundStart.Render(new() { Scene = wanted, HasPlayground = warns, Problem = problem }, status);
+        var own = await progress.OfAsync(course.Content, http.User.FindUserId(), cancellationToken);
+        return PlaygroundStart.Render(new() { Scene = wanted, HasPlayground = warns, Progress = own.Course, Problem = problem }, status);
     }
 }

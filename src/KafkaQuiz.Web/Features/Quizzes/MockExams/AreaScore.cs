@@ -1,4 +1,5 @@
 using KafkaQuiz.Assessment;
+using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Totals;
 using KafkaQuiz.Content;
 using KafkaQuiz.Content.MockExams;
@@ -16,12 +17,8 @@ internal sealed record AreaScore(MockExamArea Area, int Questions, Fraction Poin
 
     public bool NeedsWork(decimal pass) => !GradeRounding.Reaches(Share, Fraction.Of(pass));
 
-    /// <summary>
-    /// The area with the lowest share, and among equals the first, since an exam begins with its fundamentals.
-    /// Null if every area reaches the pass mark.
-    /// </summary>
-    public static AreaScore? FindWeakest(IEnumerable<AreaScore> scores, decimal pass) =>
-        scores.Where(score => score.NeedsWork(pass)).MinBy(score => score.Share.ToDecimal());
+    /// <summary>The section in which the whole exam lost most, as the queue names it; null while it runs, or if none did.</summary>
+    public static string? FindStudyFirst(RunAttempt run) => run.IsSubmitted ? FindLargestLoss(run.Items.Where(run.MayShow)) : null;
 
     /// <summary>None while the exam runs. A question whose key is withheld is left out, or a small area's score would reveal it.</summary>
     public static List<AreaScore> List(RunAttempt run, CourseContent content)
@@ -33,10 +30,11 @@ internal sealed record AreaScore(MockExamArea Area, int Questions, Fraction Poin
             .. from area in exam.Areas
                let items = area.Sections.SelectMany(section => bySection[section]).ToList()
                where items.Count > 0
-               let weakest = area.Sections.Where(section => SumLost(section) > 0).MaxBy(SumLost)
+               let weakest = FindLargestLoss(items)
                select new AreaScore(area, items.Count, items.Aggregate(Fraction.Zero, (sum, item) => sum + item.Points), weakest),
         ];
-
-        decimal SumLost(string section) => bySection[section].Sum(item => item.Variant.Points - item.Points.ToDecimal());
     }
+
+    private static string? FindLargestLoss(IEnumerable<RunItem> items) => MockExamLoss.FindLargest(
+        items.Select(item => (item.Variant.QuestionId, item.Points / Fraction.Of(item.Variant.Points))))?.Section;
 }

@@ -47,7 +47,7 @@ internal static class MockExamApi
     /// <param name="ClosesAt">When it stops accepting answers, UTC.</param>
     /// <param name="Flagged">The positions of the flagged questions. They are kept until you start the next mock exam.</param>
     /// <param name="Areas">Empty until it is submitted.</param>
-    /// <param name="StudyFirst">The weakest section of the weakest area; null until it is submitted, or if no area needs work.</param>
+    /// <param name="StudyFirst">The section in which most points were lost; null until it is submitted, or if none was.</param>
     internal sealed record SittingJson(
         AttemptSummaryJson Attempt, DateTimeOffset ClosesAt, IReadOnlyList<int> Flagged, IReadOnlyList<AreaScoreJson> Areas,
         string? StudyFirst);
@@ -89,7 +89,7 @@ internal static class MockExamApi
         var scores = AreaScore.List(run, course.Content);
         var areas = scores.ConvertAll(score =>
             new AreaScoreJson(score.Area.Id, score.Area.Title.Shown(), score.Questions, score.Points.ToString(), score.WeakestSection));
-        string? studyFirst = AreaScore.FindWeakest(scores, course.Content.Course.Completion.ChapterPass)?.WeakestSection;
+        string? studyFirst = AreaScore.FindStudyFirst(run);
         return TypedResults.Ok(new SittingJson(AttemptSummaryJson.Of(run.Attempt), run.ClosesAt!.Value, run.Flagged, areas, studyFirst));
     }
 

@@ -1,8 +1,10 @@
 using KafkaQuiz.Assessment.Progress;
 using KafkaQuiz.Assessment.Progress.Queue;
 using KafkaQuiz.Content;
+using KafkaQuiz.Content.Scenes;
 using KafkaQuiz.Data.Attempts;
 using KafkaQuiz.Web.Features.Course;
+using KafkaQuiz.Web.Features.Labs.Playground;
 using KafkaQuiz.Web.Platform.Languages;
 
 namespace KafkaQuiz.Web.Features.Quizzes.Pages;
@@ -49,6 +51,13 @@ internal static class QueueTexts
             ? step with { Href = step.Href + "#practice", Action = T("연습하기", "Practise"), Title = IdeaTitles.GetText(content, idea) }
             : step;
     }
+
+    public static Recommendation Describe(PlaygroundScene level) => new(
+        PlaygroundPages.AddressOf(level),
+        T("이어서 하기", "Continue"),
+        T($"레벨 {level.Level!.Number}: {level.Title.Ko}", $"Level {level.Level.Number}: {level.Title.En}"),
+        T("입문 레벨이 아직 남아 있습니다. 건너뛰고 코스로 가도 됩니다.", "You have starter levels left. You can also skip to the course."),
+        null);
 
     public static Recommendation DescribeReview(int due) => new(
         "/review",

@@ -22,11 +22,12 @@ internal static partial class ColumnAssignment
         var columns = found.Columns.Where(column => !found.Ambiguous.Contains(column.Key)).ToDictionary();
         var numbers = NumberColumns.Find(found, rows);
         if (numbers is { IsCertain: true, Candidates: [var number] }) columns[TitleKind.Number] = number;
+        else columns.Remove(TitleKind.Number);
         ResolveLogin(columns, rows.Skip(found.Last + 1));
         if (!numbers.IsCertain) columns.Remove(TitleKind.Number);
         ResolveName(columns, rows.Skip(found.Last + 1));
-        PreferColumnWith(TitleKind.Role, Roles.IsStaff);
-        PreferColumnWith(TitleKind.Status, RosterExplainer.NotEnrolled().IsMatch);
+        PreferColumnWith(TitleKind.Role, (_, role) => Roles.IsStaff(role));
+        PreferColumnWith(TitleKind.Status, (title, status) => Statuses.Doubt(title, status) is not null);
         // A file's only grouping is the class's group, whatever it is called.
         if (!found.Columns.ContainsKey(TitleKind.Section) && columns.Remove(TitleKind.Team, out var team)) columns[TitleKind.Section] = team;
 
@@ -43,11 +44,11 @@ internal static partial class ColumnAssignment
         return found with { Columns = columns, Ambiguous = [.. ambiguous], OpenChoices = open };
 
         // Of several columns of roles or statuses, the one that rules somebody out must not go unread.
-        void PreferColumnWith(TitleKind kind, Func<string, bool> rulesOut)
+        void PreferColumnWith(TitleKind kind, Func<string, string, bool> rulesOut)
         {
             var excluding = found.ListTitles(rows)
                 .Where(column => RosterTitles.KindOf(column.Title)?.Kind == kind)
-                .Where(column => rows.Skip(found.Last + 1).Any(row => rulesOut(row[column.Column].Text)))
+                .Where(column => rows.Skip(found.Last + 1).Any(row => rulesOut(column.Title, row[column.Column].Text)))
                 .OrderBy(column => RosterTitles.KindOf(column.Title)?.Rank);
             if (excluding.ToList() is [var best, ..]) columns[kind] = best;
         }
@@ -100,7 +101,8 @@ internal static partial class ColumnAssignment
         if (columns.TryGetValue(TitleKind.Number, out var number) && RosterTitles.Word(number.Title) == "id") columns.Remove(TitleKind.Number);
         var values = people.Select(row => row[login.Column].Text).Where(text => text.Length > 0).ToList();
         bool holdsAddresses = values.Count(text => text.Contains('@', StringComparison.Ordinal)) * 2 > values.Count;
-        columns.TryAdd(holdsAddresses ? TitleKind.Email : TitleKind.Number, login);
+        // Beside a column of addresses, the login fills its gaps.
+        if (!columns.TryAdd(holdsAddresses ? TitleKind.Email : TitleKind.Number, login) && holdsAddresses) columns[TitleKind.Login] = login;
     }
 
     private static void Map(
@@ -119,6 +121,7 @@ internal static partial class ColumnAssignment
             if (kinds.Exists(kind => columns[kind].Column == column)) return;
         }
 
+        if (field == RosterField.Email) columns.Remove(TitleKind.Login);
         // The column of name and number still holds the name when the number is taken from elsewhere.
         foreach (var kind in kinds.Where(kind => kind != TitleKind.NameAndNumber || field == RosterField.Name)) columns.Remove(kind);
         if (column is { } chosen) columns[KindOf(field)] = (chosen, titles.TitleOf(rows, chosen));

@@ -29,8 +29,9 @@ internal sealed partial record NumberColumns(List<(int Column, string Title)> Ca
 
     public static NumberColumns Find(RosterTitles titles, List<RawRow> rows)
     {
-        var all = titles.ListTitles(rows).ToList();
         var people = rows.Skip(titles.Last + 1).Where(row => !titles.StandIn(row)).ToList();
+        var all = titles.ListTitles(rows)
+            .Where(column => Rank(column.Title)?.Level < FirstVagueLevel || !HoldsDirectoryKeys(column.Column, people)).ToList();
         var best = all.GroupBy(column => Rank(column.Title)).Where(group => group.Key is not null).MinBy(group => group.Key);
         List<(int Column, string Title)> known = best is null ? [] : WithoutCopies([.. best], people);
         bool isVague = best is null ? !titles.Columns.ContainsKey(TitleKind.NameAndNumber) : best.Key!.Value.Level >= FirstVagueLevel;
@@ -52,6 +53,9 @@ internal sealed partial record NumberColumns(List<(int Column, string Title)> Ca
     private static bool MayNameIdentifier(string title) =>
         !RosterTitles.IsKnown(title) && IdentifierWord().IsMatch(title) && !OtherSubject().IsMatch(title);
 
+    private static bool HoldsDirectoryKeys(int column, List<RawRow> people) =>
+        people.Count(row => DirectoryKey().IsMatch(row[column].Text)) * 2 > people.Count;
+
     // The number of a course or a term is the same in every row.
     private static bool HoldsIdentifiers(int column, List<RawRow> people)
     {
@@ -70,11 +74,15 @@ internal sealed partial record NumberColumns(List<(int Column, string Title)> Ca
         return distinct.Count > 0 ? distinct : [.. columns.Take(1)];
     }
 
+    // A GUID, a security identifier of Windows, or a user's key in Okta.
+    [GeneratedRegex(@"^(\{?[0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}\}?|S-1(-[0-9]+){3,}|00u[0-9A-Za-z]{17})$")]
+    private static partial Regex DirectoryKey();
+
     [GeneratedRegex(@"(?i:id|identifier|number|nummer|\bnum|\bno|\bnr|code)(\b|_)|번호|#")]
     private static partial Regex IdentifierWord();
 
     [GeneratedRegex(
-        @"canvas|moodle|\blms|internal|course|section|class|group|team|term|phone|mobile|\btel|fax|zip|post|pass"
+        @"canvas|moodle|\blms|internal|course|section|class|group|team|term|phone|mobile|\btel|fax|zip|post|pass|submission"
         + "|전화|휴대|핸드폰|연락|우편|주민|비밀|계좌|과목|강좌",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex OtherSubject();

@@ -49,12 +49,12 @@ internal sealed partial class RosterExplainer(RosterTitles titles, Roles roles)
         };
     }
 
-    /// <summary>Whether the row begins with a label such as "Points", and says nothing else about a person.</summary>
+    /// <summary>Whether the row has a label such as "Points", first or in place of a person, and names nobody.</summary>
     private bool IsLabelled(RawRow row, Regex label)
     {
-        int first = row.Cells.FindIndex(cell => !cell.IsEmpty);
-        if (!label.IsMatch(RosterTitles.Word(row[first].Text))) return false;
-        return titles.Columns.Where(column => column.Key <= TitleKind.Email).All(column => column.Value.Column == first || row[column.Value.Column].IsEmpty);
+        var filled = titles.Columns.Where(column => column.Key <= TitleKind.Email).Select(column => row[column.Value.Column])
+            .Where(cell => !cell.IsEmpty).ToList();
+        return filled.Count <= 1 && label.IsMatch(RosterTitles.Word(filled.Concat(row.Cells).First(cell => !cell.IsEmpty).Text));
     }
 
     private RosterRow Read(RawRow row)
@@ -94,8 +94,12 @@ internal sealed partial class RosterExplainer(RosterTitles titles, Roles roles)
         {
             Team = Text(row, TitleKind.Team, RosterField.Team, notes),
         };
-        if (Text(row, TitleKind.Status, RosterField.Status, notes) is { } status && NotEnrolled().IsMatch(status))
-            notes.Add(new(RosterCause.NotEnrolled, RosterField.Status, status));
+        if (Text(row, TitleKind.Status, RosterField.Status, notes) is { } status
+            && Statuses.Doubt(titles.Columns[TitleKind.Status].Title, status) is { } doubt)
+        {
+            notes.Add(doubt);
+        }
+
         if (Text(row, TitleKind.Role, RosterField.Role, notes) is { } role && roles.MayBeStaff(role))
             notes.Add(new(RosterCause.NotLearner, RosterField.Role, role));
         return new(row.Number, row.Number, person, notes);
@@ -126,7 +130,8 @@ internal sealed partial class RosterExplainer(RosterTitles titles, Roles roles)
 
     private string? Email(RawRow row, List<RosterNote> notes)
     {
-        if (Text(row, TitleKind.Email, RosterField.Email, notes) is not { } written) return null;
+        if (Text(row, TitleKind.Email, RosterField.Email, notes) is not { } written)
+            return Cell(row, TitleKind.Login).Text is var login && EmailAddress().IsMatch(login) ? login : null;
         // A link, or an address as mail programs copy it: 학생 가 <ga@example.ac.kr>
         string email = written.StartsWith("mailto:", StringComparison.OrdinalIgnoreCase) ? written[7..] : written;
         if (email.EndsWith('>') && email.Contains('<', StringComparison.Ordinal)) email = email[(email.LastIndexOf('<') + 1)..^1];
@@ -172,8 +177,8 @@ internal sealed partial class RosterExplainer(RosterTitles titles, Roles roles)
         }
     }
 
-    // As browsers check it, with a dot in the domain.
-    [GeneratedRegex(@"^[^\s@<>(),;:""]+@[A-Za-z0-9가-힣-]+(\.[A-Za-z0-9가-힣-]+)+$")]
+    // As browsers check it, with a dot in the domain. The login of a guest in Microsoft's directory only looks like one.
+    [GeneratedRegex(@"^(?!.*#EXT#@)[^\s@<>(),;:""]+@[A-Za-z0-9가-힣-]+(\.[A-Za-z0-9가-힣-]+)+$")]
     private static partial Regex EmailAddress();
 
     [GeneratedRegex("^(date|duedate|날짜|기한|마감일)$")]
@@ -183,12 +188,6 @@ internal sealed partial class RosterExplainer(RosterTitles titles, Roles roles)
         "^((possible)?(points|pts)(possible|available)?|max(imum)?(points|pts|score|marks?|grade)|maximum|outof|fullmarks"
         + "|만점|배점|점수|포인트|가능한점수|최대점수)$")]
     private static partial Regex MaximumWord();
-
-    [GeneratedRegex(
-        "휴학|철회|취소|포기|자퇴|퇴학|제적|퇴사|퇴직|휴직|^졸업$|withdr[ae]w|dropped|inactive|suspended|cancell?ed|on leave|leave of absence"
-        + "|^(false|no|disabled|unavailable|tobedeleted)$",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    public static partial Regex NotEnrolled();
 
     [GeneratedRegex(@"(?<=^[0-9]+)\.0+$")]
     private static partial Regex ZeroFraction();

@@ -6,7 +6,7 @@ namespace KafkaQuiz.Sheets.Rosters;
 /// <param name="Cause">What.</param>
 /// <param name="Field">The field it is about, where there is one.</param>
 /// <param name="Value">The value as the file has it.</param>
-/// <param name="Expected">What was read instead, or how many digits other numbers have.</param>
+/// <param name="Expected">What was read instead, how many digits other numbers have, or the title above a yes or no.</param>
 /// <param name="Row">The other row that it is about.</param>
 public sealed record RosterNote(RosterCause Cause, RosterField? Field = null, string? Value = null, string? Expected = null, int? Row = null)
 {
@@ -56,6 +56,8 @@ public sealed record RosterNote(RosterCause Cause, RosterField? Field = null, st
         RosterCause.Footer => new("합계나 꼬리말입니다.", "A total or a footer."),
         RosterCause.Nobody => new("학번, 이름, 이메일이 모두 없는 행입니다.", "No student number, name or e-mail address."),
         RosterCause.Duplicate => new($"{Row}행과 같은 사람입니다.", $"The same person as in row {Row}."),
+        RosterCause.NotEnrolled when Expected is { } title => new(
+            $"비활성 계정입니다({title}: {Value}).", $"The account is disabled ({title}: {Value})."),
         RosterCause.NotEnrolled => new($"학적상태가 '{Value}'입니다.", $"The enrolment status is '{Value}'."),
         RosterCause.MayBeTitles => new(
             "열 제목일 수도 있는 행입니다. 사람이 맞으면 선택하세요.", "This row may be the header. Select it if it is a person."),

@@ -21,7 +21,7 @@ internal enum TitleKind
     Status,
     Role,
 
-    /// <summary>The login of an LMS: an address at some schools, the student number at others.</summary>
+    /// <summary>The login of an LMS or a directory: an address at some schools, the student number at others.</summary>
     Login,
 }
 
@@ -61,6 +61,7 @@ internal sealed record RosterTitles(int First, int Last, IReadOnlyDictionary<Tit
         [
             "이메일", "이메일주소", "학교이메일", "학생이메일", "전자우편", "전자우편주소", "전자메일", "전자메일주소", "메일", "메일주소", "e메일", "email", "emailaddress", "email주소", "학교email", "emailid", "mail", "mail주소",
             "회사이메일", "회사메일", "사내메일", "사내이메일", "업무메일", "업무이메일", "학교메일", "workemail", "companyemail", "schoolemail", "studentemail",
+            "primaryemail",
         ],
         [TitleKind.Department] =
         [
@@ -76,14 +77,14 @@ internal sealed record RosterTitles(int First, int Last, IReadOnlyDictionary<Tit
         [TitleKind.Status] =
         [
             "수강상태", "학적상태", "학적", "학적구분", "재학상태", "재학구분", "재직상태", "enrollmentstatus", "enrolmentstatus", "상태", "status",
-            "enableduser", "enabled", "active", "availability",
+            "enableduser", "enabled", "active", "availability", "accountenabled", "accountstatus", "계정상태", .. Statuses.BlockingTitles,
         ],
         [TitleKind.Role] =
         [
             "역할", "강좌역할", "role", "roles", "courserole", "userrole", "rolename", "role1", "enrollmenttype", "enrolmenttype", "usertype",
             "권한", "신분", "사용자구분", "구분", "type",
         ],
-        [TitleKind.Login] = ["sisloginid", "sis로그인id", "loginid", "로그인id"],
+        [TitleKind.Login] = ["sisloginid", "sis로그인id", "loginid", "로그인id", "userprincipalname", "upn", "사용자계정이름"],
     };
 
     private static readonly Dictionary<string, (TitleKind Kind, int Rank)> kinds = words

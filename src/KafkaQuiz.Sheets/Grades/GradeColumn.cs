@@ -48,7 +48,7 @@ public sealed partial record GradeColumn(int Index, SheetColumn Column, string N
 
         if (Percent().Match(name) is { Success: true } percent) return new(index, column, percent.Groups["name"].Value, 100);
         if (CanvasId().Match(name) is { Success: true } canvas) name = canvas.Groups["name"].Value;
-        return new(index, column, name, maximum);
+        return new(index, column, name, maximum ?? (PercentWord().IsMatch(name) ? 100 : null));
     }
 
     /// <summary>
@@ -94,6 +94,10 @@ public sealed partial record GradeColumn(int Index, SheetColumn Column, string N
 
     [GeneratedRegex(@"^(?<name>.+?) ?\(%\)$", Options)]
     private static partial Regex Percent();
+
+    // Percent Correct, Score %, 백분율. The 30 % of "Midterm (30%)" is a weight.
+    [GeneratedRegex("(?<![0-9] ?)(%|percent(age)?(?![a-z]))|백분율|득점률", Options)]
+    private static partial Regex PercentWord();
 
     // Midterm (501): the number is Canvas's id of the assignment.
     [GeneratedRegex(@"^(?<name>.+?) ?\([0-9]+\)$", Options)]

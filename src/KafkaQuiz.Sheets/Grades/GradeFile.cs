@@ -5,12 +5,22 @@ namespace KafkaQuiz.Sheets.Grades;
 /// <summary>Finds the grades of one assignment in a file. A column is suggested only where the file leaves no doubt.</summary>
 public sealed class GradeFile
 {
+    // Papers are marked out of round numbers. Above this one, the only usual maximum is 100.
+    private const decimal HighestOtherMaximum = 80;
+
     private static readonly string[] gradeTitles =
-        ["점수", "성적", "득점", "취득점수", "획득점수", "원점수", "환산점수", "GRADE", "SCORE", "POINTS", "MARK", "MARKS", "RESULT"];
+    [
+        "점수", "성적", "득점", "취득점수", "획득점수", "원점수", "환산점수", "GRADE", "SCORE", "POINTS", "MARK", "MARKS", "RESULT",
+        "EARNEDPOINTS", "EARNEDPTS", "POINTSEARNED", "POINTSAWARDED",
+    ];
 
     private static readonly string[] totalTitles = ["총점", "합계", "최종점수", "TOTAL", "TOTALSCORE", "TOTALPOINTS", "FINALSCORE", "FINALGRADE"];
 
-    private static readonly string[] maximumTitles = ["만점", "배점", "최고성적", "최대성적", "MAXIMUMGRADE", "MAXPOINTS", "POINTSPOSSIBLE", "OUTOF"];
+    private static readonly string[] maximumTitles =
+    [
+        "만점", "배점", "최고성적", "최대성적", "최대점수", "MAX", "MAXIMUM", "MAXIMUMGRADE", "MAXGRADE", "MAXPOINTS", "MAXIMUMPOINTS", "MAXPTS",
+        "MAXSCORE", "MAXIMUMSCORE", "MAXMARKS", "POINTSPOSSIBLE", "POSSIBLEPOINTS", "POSSIBLEPTS", "POINTSAVAILABLE", "OUTOF",
+    ];
 
     private static readonly string[] commentTitles =
         ["의견", "코멘트", "피드백", "피드백댓글", "COMMENT", "COMMENTS", "FEEDBACK", "FEEDBACKCOMMENTS", "FEEDBACKTOLEARNER"];
@@ -22,7 +32,7 @@ public sealed class GradeFile
 
     private readonly Roster roster;
     private readonly List<GradeColumn> columns;
-    private readonly GradeColumn? maximumColumn;
+    private readonly Dictionary<int, GradeColumn?> maximumColumns = [];
     private readonly GradeColumn? ownFinalTotal;
 
     /// <summary>Describes the columns of a file.</summary>
@@ -31,7 +41,6 @@ public sealed class GradeFile
     {
         this.roster = roster;
         columns = [.. roster.OtherColumns.Select((column, index) => GradeColumn.FromTitle(index, column, roster.IsOwnGradebook))];
-        maximumColumn = roster.IsOwnGradebook ? null : OnlyOne(Titled(maximumTitles));
         ownFinalTotal = roster.IsOwnGradebook ? columns.FindLast(column => column.Column.Title is "최종 총점" or "Final total") : null;
     }
 
@@ -66,8 +75,7 @@ public sealed class GradeFile
         var generic = Titled(gradeTitles);
         if (generic.Count > 0) return OnlyOne(generic);
         // Beside other numbers a total may be that of the whole course.
-        var numeric = columns.FindAll(column => HoldsNumbers(column) && !counterTitles.Contains(GradeColumn.Key(column.Name)));
-        return numeric is [var only] && totalTitles.Contains(GradeColumn.Key(only.Name)) ? only : null;
+        return FindNumeric() is [var only] && totalTitles.Contains(GradeColumn.Key(only.Name)) ? only : null;
     }
 
     /// <summary>The column with comments for the learners; null if there is none or several.</summary>
@@ -84,13 +92,41 @@ public sealed class GradeFile
     /// <summary>The maximum that the file states for a row: in the title, in a row of maxima, or in a column of its own. Null for none.</summary>
     public decimal? MaximumOf(GradeColumn column, RosterRow row)
     {
-        if (column.Maximum is not null || maximumColumn is null || row.Person is null) return column.Maximum;
-        return GradeColumn.ParseMaximum(row.Others[maximumColumn.Index]);
+        if (column.Maximum is not null || row.Person is null) return column.Maximum;
+        if (!maximumColumns.TryGetValue(column.Index, out var maxima)) maximumColumns[column.Index] = maxima = FindMaxima(column);
+        return maxima is null ? null : GradeColumn.ParseMaximum(row.Others[maxima.Index]);
     }
 
     /// <summary>The maximum that the file states for the first person who has one; null for none.</summary>
     public decimal? MaximumOf(GradeColumn column) =>
         column.Maximum ?? People.Select(row => MaximumOf(column, row)).FirstOrDefault(maximum => maximum is not null);
+
+    /// <summary>Whether the user has to say what a column's numbers are out of: the file does not, and their scale is unclear.</summary>
+    /// <param name="column">The column with the grades.</param>
+    /// <param name="fullMarks">The assignment's maximum. 100 says little, since every assignment starts with it.</param>
+    public bool NeedsMaximum(GradeColumn column, decimal fullMarks)
+    {
+        if (MaximumOf(column) is not null || People.Max(row => GradeValue.Parse(row.Others[column.Index]).Number) is not (> 0 and var best))
+            return false;
+        return best > fullMarks || (fullMarks == 100 && best <= HighestOtherMaximum) || (fullMarks > 100 && best <= 100);
+    }
+
+    /// <summary>The column with the maxima: "Midterm - Max Points", or a plain "Max Points" that can mean no other grades.</summary>
+    private GradeColumn? FindMaxima(GradeColumn grades)
+    {
+        string name = GradeColumn.Key(grades.Name);
+        var titles = maximumTitles.SelectMany(word => new[] { name + word, word + name }).ToHashSet(StringComparer.Ordinal);
+        var named = columns.FindAll(column => titles.Contains(GradeColumn.Key(column.Column.Title)));
+        var plain = Titled(maximumTitles);
+        var next = columns.ElementAtOrDefault(grades.Index + 1);
+        // Where a title is repeated, each belongs to the column on its left.
+        if (named.Count > 0) return OnlyOne(named) ?? named.Find(column => column == next);
+        if (plain.Count != 1) return plain.Find(column => column == next);
+        bool isOnlyGrade = gradeTitles.Contains(name) || totalTitles.Contains(name) || FindNumeric().Count == 1;
+        return isOnlyGrade || plain[0] == next ? plain[0] : null;
+    }
+
+    private List<GradeColumn> FindNumeric() => [.. columns.Except(Titled([.. counterTitles, .. maximumTitles])).Where(HoldsNumbers)];
 
     private List<GradeColumn> Named(IReadOnlyCollection<string> titles)
     {

@@ -10,7 +10,7 @@ internal sealed class GradePlanner(
 {
     /// <param name="grades">The column with the grades.</param>
     /// <param name="comments">The column with the comments; null for none.</param>
-    /// <param name="statedMaximum">The maximum that the file states for this row; null if it states none or the user chose another.</param>
+    /// <param name="statedMaximum">The maximum that the user or the file states for this row; null if neither does.</param>
     public PlannedGrade Plan(RosterRow row, GradeColumn grades, GradeColumn? comments, decimal? statedMaximum)
     {
         if (row.Person is not { } person) return new(row, GradePlan.Skip);
@@ -79,7 +79,7 @@ internal sealed class GradePlanner(
         && standing is null or { Given: null, Earned: null or 0, Excused: false, AwaitsMarking: false }
         && !AssignmentTimes.Of(assignment, standing).IsOver(now);
 
-    /// <summary>A program sends the grade back without the file, so the file's own maximum has to travel with it.</summary>
+    /// <summary>A program sends the grade back without the file, so the maximum has to travel with it.</summary>
     private string? WithMaximum(ImportedGrade grade, decimal? statedMaximum)
     {
         bool isPoints = grade.Value.Kind == GradeValueKind.Points && !grade.Value.Text.AsSpan().ContainsAny('/', '%');

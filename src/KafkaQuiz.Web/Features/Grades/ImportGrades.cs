@@ -90,6 +90,9 @@ public sealed record GradesPreview(ClassSeat Seat, Assignment Assignment, string
     /// <summary>The maximum that the file states for the column; null if it states none.</summary>
     public decimal? StatedMaximum { get; init; }
 
+    /// <summary>Whether the user has to say what the grades are out of. Until then there are no rows.</summary>
+    public bool NeedsMaximum { get; init; }
+
     /// <summary>Whether importing makes <see cref="OutOf"/> the maximum of the assignment.</summary>
     public bool SetsMaximum { get; init; }
 }

@@ -15,7 +15,7 @@ namespace KafkaQuiz.Web.Features.Grades;
 /// <param name="Options">The sheet, and the columns that name people.</param>
 /// <param name="Column">Title or letter of the column with the grades; null to take the one that is unambiguous.</param>
 /// <param name="CommentColumn">Letter of the column with the comments, or <c>none</c>; null to take the one that is unambiguous.</param>
-/// <param name="OutOf">The maximum; null for the one that the file states, else that of the assignment.</param>
+/// <param name="OutOf">The maximum; null for the one that the file states, else that of the assignment if the numbers fit it.</param>
 internal sealed record GradeFileChoice(RosterOptions Options, string? Column, string? CommentColumn, decimal? OutOf)
 {
     /// <summary>The letter that a page's list sent. Unlike <see cref="Column"/>, it cannot be mistaken for a title.</summary>
@@ -26,7 +26,7 @@ internal sealed record GradeFileChoice(RosterOptions Options, string? Column, st
 internal sealed class PreviewGrades(
     ClassAccess access, ClassMembers members, KafkaQuizDbContext database, CurrentCourse course, TimeProvider time, UploadReader uploads)
 {
-    /// <returns>A preview without rows where the user has to choose the column.</returns>
+    /// <returns>A preview without rows where the user has to choose the column or state the maximum.</returns>
     public async Task<ClassAnswer<GradesPreview>> HandleAsync(
         ClaimsPrincipal user, Guid classId, Guid assignmentId, Stream content, GradeFileChoice choice, CancellationToken cancellationToken)
     {
@@ -66,13 +66,14 @@ internal sealed class PreviewGrades(
             StatedMaximum = stated,
         };
         if (column is null) return preview;
+        if (choice.OutOf is null && file.NeedsMaximum(column, assignment.FullMarks)) return preview with { NeedsMaximum = true };
 
         var entries = await members.OfAsync(classId, cancellationToken);
         var standings = await database.Set<AssignmentStanding>().AsNoTracking()
             .Where(standing => standing.AssignmentId == assignmentId)
             .ToDictionaryAsync(standing => standing.MemberId, cancellationToken);
         var planner = new GradePlanner(assignment, new GradeRowMatcher(entries), standings, outOf, time.GetUtcNow());
-        var rows = roster.Rows.Select(row => planner.Plan(row, column, comments, choice.OutOf is null ? file.MaximumOf(column, row) : null)).ToList();
+        var rows = roster.Rows.Select(row => planner.Plan(row, column, comments, choice.OutOf ?? file.MaximumOf(column, row))).ToList();
         GradePlanner.DoubtRepeatedLearners(rows);
         return preview with
         {

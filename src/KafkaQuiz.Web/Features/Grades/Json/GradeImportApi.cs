@@ -95,8 +95,13 @@ internal static class GradeImportApi
         var choice = new GradeFileChoice(people.ToOptions(canAsk: false), column, commentColumn, outOf);
         var answer = await previews.HandleAsync(http.User, id, assignment, http.Request.Body, choice, cancellationToken);
         if (answer is GradesPreview { GradeLetter: null, Roster: { } roster }) answer = ChooseColumn(roster);
+        if (answer is GradesPreview { NeedsMaximum: true } preview) answer = AskForMaximum(preview.Column);
         return answer.ToApi(PreviewJson.Of);
     }
+
+    private static FormErrors AskForMaximum(string column) => new("outOf", T(
+        $"'{column}' 열이 몇 점 만점인지 파일에 없습니다. 만점을 outOf에 입력해 주세요. 백분율이면 100입니다.",
+        $"The file does not say what the column '{column}' is out of. Specify the maximum in “outOf”, or 100 for percentages."));
 
     private static FormErrors ChooseColumn(Roster roster)
     {

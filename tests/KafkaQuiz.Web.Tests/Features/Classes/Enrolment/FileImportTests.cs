@@ -24,17 +24,32 @@ public sealed class FileImportTests(ClassPeople people) : IClassFixture<ClassPeo
     [InlineData("canvas.csv", "Midterm Exam", 92.5)]
     [InlineData("canvas.csv", "Lab (part B)", 20)]
     [InlineData("moodle-worksheet.csv", "Midterm Exam", 92.5)]
-    [InlineData("moodle-grades.csv", "Midterm Exam", 37)]
-    [InlineData("grades-quiz-1.1.csv", "Quiz 1.1", 20)]
+    [InlineData("moodle-grades.csv", "Midterm Exam", 92.5, "?outOf=40")]
+    [InlineData("grades-quiz-1.1.csv", "Quiz 1.1", 20, "?outOf=100")]
     [InlineData("grades-decimal-comma.csv", "Midterm Exam", 87.5)]
     [InlineData("grades-108-columns.csv", "Final Exam", 88)]
-    public async Task An_exported_file_gives_the_learner_the_grade_of_the_assignment(string file, string title, double percent)
+    public async Task An_exported_file_gives_the_learner_the_grade_of_the_assignment(
+        string file, string title, double percent, string query = "")
     {
         var course = await ClassAsync(Roster);
         var assignment = await course.AssignOfflineAsync(title);
 
-        Assert.Equal(1, await course.ImportGradesAsync(assignment, RosteredClass.Saved(file)));
+        Assert.Equal(1, await course.ImportGradesAsync(assignment, RosteredClass.Saved(file), query));
         Assert.Equal((decimal)percent, await course.ResultAsync(assignment, await course.EntryAsync("20260001")));
+    }
+
+    [Fact]
+    public async Task The_API_takes_the_maximum_from_its_column_and_asks_for_it_where_there_is_none()
+    {
+        var course = await ClassAsync(Roster);
+        var exam = await course.AssignOfflineAsync("Midterm");
+        using var content = new ByteArrayContent("SID,Midterm\n20260001,18\n"u8.ToArray());
+        using var refused = await course.Instructor.SendAsync(HttpMethod.Post, $"{course.Api}/assignments/{exam}/grades/preview", content);
+        Assert.Equal(HttpStatusCode.BadRequest, refused.StatusCode);
+        Assert.Contains("\"outOf\"", await refused.Content.ReadAsStringAsync(Token), StringComparison.Ordinal);
+
+        await course.ImportGradesAsync(exam, "SID,Midterm,Midterm - Max Points,Quiz,Quiz - Max Points\n20260001,18.0,20.0,4.0,5.0\n");
+        Assert.Equal(90, await course.ResultAsync(exam, await course.EntryAsync("20260001")));
     }
 
     [Fact]
@@ -100,7 +115,7 @@ public sealed class FileImportTests(ClassPeople people) : IClassFixture<ClassPeo
     {
         var course = await ClassAsync(Roster);
         var exam = await course.AssignOfflineAsync("Midterm");
-        await course.ImportGradesAsync(exam, "학번,점수\n20260001,70\n");
+        await course.ImportGradesAsync(exam, "학번,점수\n20260001,70%\n");
         string work = $"/assignments/{exam}/members/{await course.EntryAsync("20260001")}";
         await course.PutAsync(work, new { grade = "75", why = "3번 · Question 3" });
 
@@ -135,22 +150,25 @@ public sealed class FileImportTests(ClassPeople people) : IClassFixture<ClassPeo
         var course = await ClassAsync(Roster);
         var exam = await course.AssignOfflineAsync("Midterm");
         byte[] file = RosteredClass.Saved("grades-long-feedback.csv");
-        await course.ImportGradesAsync(exam, file);
+        await course.ImportGradesAsync(exam, file, "?outOf=100");
         string written = Encoding.UTF8.GetString(file).Split('\n')[1].Split(',')[2].Trim();
         Assert.Equal(written, (await course.WorkAsync(exam, await course.EntryAsync("20260001"))).Text("comment"));
 
-        var row = Assert.Single(await course.PreviewGradesAsync(exam, Encoding.UTF8.GetBytes($"학번,점수,의견\n20260002,80,{new string('가', 2001)}\n")));
+        var row = Assert.Single(await course.PreviewGradesAsync(exam, Encoding.UTF8.GetBytes($"학번,점수,의견\n20260002,90,{new string('가', 2001)}\n")));
         Assert.Equal("skip", row.Text("plan"));
         Assert.Contains("2000자", row.GetProperty("notes")[0].GetString(), StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Offline_work_takes_the_maximum_of_its_first_grades()
+    public async Task The_page_asks_for_an_unknown_maximum_and_offline_work_takes_that_of_its_first_grades()
     {
         var course = await ClassAsync("학번\n202312001\n");
         var exam = await course.AssignOfflineAsync("기말고사");
         string address = $"{course.Page}/assignments/{exam}/grades";
-        await course.Instructor.UploadAsync(address + "/preview", RosteredClass.Saved("final-out-of-80-cp949.csv"));
+        var asking = await course.Instructor.UploadAsync(address + "/preview", RosteredClass.Saved("final-out-of-80-cp949.csv"));
+        Assert.NotNull(asking.GetElementById("needs-maximum"));
+        Assert.Null(asking.QuerySelector("input[name=grades]"));
+        await course.Instructor.SubmitAsync(address + "/preview", ("outOf", "100"));
 
         // Without JavaScript the save button is pressed with the new maximum. It must not save what was read with the old one.
         var again = await course.Instructor.SubmitAsync(address, ("outOf", "80"));

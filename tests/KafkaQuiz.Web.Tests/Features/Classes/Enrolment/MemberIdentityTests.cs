@@ -152,7 +152,7 @@ public abstract class MemberIdentityTests(ClassPeople people)
         var member = await course.JoinAsync(hana, Dul);
         var merge = await course.PostAsync($"/members/{member}/merge/{await course.EntryAsync(Dul)}");
         var final = await course.AssignOfflineAsync("기말고사");
-        await course.ImportGradesAsync(final, $"학번,점수,의견\n{Dul},55,for Dul\n");
+        await course.ImportGradesAsync(final, $"학번,점수,의견\n{Dul},55%,for Dul\n");
 
         await course.PostAsync($"/roster-changes/{merge.Text("id")}/undo");
 

@@ -130,9 +130,9 @@ internal sealed class RosteredClass(TestSite site, TestBrowser instructor, Guid 
 
     /// <summary>Imports what the preview is sure of, as a program written for the first release does: it sends no maximum.</summary>
     /// <returns>For how many learners something changed.</returns>
-    public async Task<int> ImportGradesAsync(Guid assignment, byte[] file)
+    public async Task<int> ImportGradesAsync(Guid assignment, byte[] file, string query = "")
     {
-        var grades = (await PreviewGradesAsync(assignment, file))
+        var grades = (await PreviewGradesAsync(assignment, file, query))
             .Where(row => row.Text("plan") == "set" && row.GetProperty("sure").GetBoolean())
             .Select(row => new { member = row.Text("member"), grade = row.Text("grade"), comment = row.Text("comment") });
         return (await PostAsync($"/assignments/{assignment}/grades", new { grades })).GetProperty("changed").GetInt32();

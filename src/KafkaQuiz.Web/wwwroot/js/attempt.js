@@ -70,9 +70,9 @@ function start(form) {
   addEventListener("online", () => outbox.send());
   document.addEventListener("visibilitychange", () => document.visibilityState === "hidden" ? outbox.sendLeaving() : outbox.send());
   addEventListener("pagehide", () => outbox.sendLeaving());
-  stayWhileOffline(form, outbox.clockAddress, () => outbox.isInDoubt);
-  // The form itself carries every answer of this page to the server.
-  form.addEventListener("submit", (event) => { if (!event.defaultPrevented) outbox.pause(); });
+  stayWhileOffline(() => outbox.isInDoubt);
+  // The form itself carries every answer of this page to the server. Whether it is sent is known only after the line above.
+  addEventListener("submit", (event) => { if (event.target === form && !event.defaultPrevented) outbox.pause(); });
   addEventListener("pageshow", (event) => { if (event.persisted) location.reload(); });
   outbox.send();
   const clock = document.querySelector("[data-clock]");

@@ -1,4 +1,5 @@
 // The records in the picture of a cluster: the arrow keys move between them, and selecting one shows its page in a dialog.
+import { leaveIfReachable } from "./stay-offline.js";
 
 const recordLinks = "a.picture-record, a.diagram-record";
 
@@ -33,7 +34,7 @@ export function offerRecords(picture, closeLabel) {
     if (request !== latestRequest) return;
     // The page itself says what went wrong, or asks to sign in again.
     if (details) show(details, link.rel);
-    else location.assign(link.href);
+    else await leaveIfReachable(() => location.assign(link.href));
   }
 
   /**

@@ -10,6 +10,7 @@ import { showRun } from "./lab-run.js";
 import { shortenStory } from "./lab-story.js";
 import { keepTasks } from "./lab-tasks.js";
 import { askForNotes, showNotes } from "./staff-notes.js";
+import { stayWhileOffline } from "./stay-offline.js";
 import { openWorkspace } from "./workspace.js";
 
 const { events, status } = openWorkspace({ isGraded: true });
@@ -23,6 +24,7 @@ warnBeforeHandIn();
 stepThroughGuide();
 shortenStory();
 remindOfTask();
+stayWhileOffline();
 
 const clock = /** @type {HTMLElement | null} */ (document.querySelector("[data-clock]"));
 if (clock) startClock(clock, { tell: showNotes });

@@ -62,8 +62,6 @@ export class Outbox {
 
   pause() { this.#paused = true; }
 
-  get clockAddress() { return `${this.#attempt}/time`; }
-
   /** Whether the last save got no answer, or has been waiting for one unusually long. */
   get isInDoubt() { return this.#sending ? Date.now() - this.#sentAt > longestUsualSave || this.#pause > 1_000 : this.#state === "kept"; }
 

@@ -3,6 +3,7 @@
 import { followClock } from "./clock-feed.js";
 import { formatDuration } from "./clock.js";
 import { showNotes } from "./staff-notes.js";
+import { stayWhileOffline } from "./stay-offline.js";
 
 const form = /** @type {HTMLFormElement} */ (document.querySelector("[data-waiting-room]"));
 const button = /** @type {HTMLButtonElement} */ (form.querySelector("button"));
@@ -15,6 +16,7 @@ let opensAt = performance.now() + Number(form.dataset.left);
 
 // Not `disabled`, which would take the button out of the tab order.
 form.addEventListener("submit", (event) => { if (button.ariaDisabled === "true") event.preventDefault(); });
+stayWhileOffline();
 followClock({
   pollUrl: /** @type {string} */ (form.dataset.timeUrl),
   streamUrl: form.dataset.streamUrl,

@@ -19,6 +19,7 @@ public sealed class AccountPageTests(TestSite site) : IClassFixture<TestSite>
         var text = await answer.Content.ReadAsStringAsync(Token);
 
         Assert.Equal(email, JsonElement.Parse(text).GetProperty("account").GetProperty("email").GetString());
+        Assert.Contains($"\"email\": \"{email}\",", text.Split('\n').Select(line => line.Trim()));
         Assert.DoesNotContain("hash", text, StringComparison.OrdinalIgnoreCase);
         Assert.DoesNotContain("stamp", text, StringComparison.OrdinalIgnoreCase);
     }
@@ -49,6 +50,7 @@ public sealed class AccountPageTests(TestSite site) : IClassFixture<TestSite>
         await browser.OpenAsync("/account");
         await browser.SubmitAsync("/account/delete", ("email", email), ("password", AccountSteps.Password));
 
+        Assert.StartsWith("계정을 삭제했습니다.", browser.Page.QuerySelector(".alert.good")!.TextContent, StringComparison.Ordinal);
         Assert.False(await site.DatabaseAsync(database => database.Users.AnyAsync(user => user.Email == email, Token)));
         await browser.OpenAsync("/account");
         Assert.False(browser.IsSignedIn());

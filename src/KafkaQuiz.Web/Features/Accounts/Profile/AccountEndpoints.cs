@@ -1,6 +1,9 @@
+using System.Text.Json;
 using KafkaQuiz.Web.Features.Accounts.Passwords;
 using KafkaQuiz.Web.Features.Accounts.Sessions;
 using Microsoft.AspNetCore.Mvc;
+using Microsoft.Extensions.Options;
+using JsonOptions = Microsoft.AspNetCore.Http.Json.JsonOptions;
 
 namespace KafkaQuiz.Web.Features.Accounts.Profile;
 
@@ -26,10 +29,12 @@ internal static class AccountEndpoints
             await sessions.EndAllAsync(http.User.UserId(), http.User.FindSessionId(), cancellationToken);
             return TypedResults.LocalRedirect("/account?done=sessions");
         });
-        account.MapGet("/export", async (HttpContext http, ExportAccount export, CancellationToken cancellationToken) =>
+        account.MapGet("/export", async (
+            HttpContext http, ExportAccount export, IOptions<JsonOptions> json, CancellationToken cancellationToken) =>
         {
             http.Response.Headers.ContentDisposition = "attachment; filename=\"kafkaquiz.json\"";
-            return TypedResults.Ok(await export.HandleAsync(http.User.UserId(), cancellationToken));
+            var readable = new JsonSerializerOptions(json.Value.SerializerOptions) { WriteIndented = true };
+            return TypedResults.Json(await export.HandleAsync(http.User.UserId(), cancellationToken), readable);
         }).RequireRateLimiting(RateLimits.Costly);
         account.MapPost("/delete", Delete);
     }
@@ -50,6 +55,8 @@ internal static class AccountEndpoints
         CancellationToken cancellationToken)
     {
         var errors = await delete.HandleAsync(http, password, email, cancellationToken);
-        return errors.Count == 0 ? TypedResults.LocalRedirect("/") : await Page(http, overview, errors, null, cancellationToken);
+        return errors.Count == 0
+            ? TypedResults.LocalRedirect("/sign-in?deleted=true")
+            : await Page(http, overview, errors, null, cancellationToken);
     }
 }

@@ -19,8 +19,12 @@ internal static class SignInEndpoints
     /// <param name="http">The request.</param>
     /// <param name="returnUrl">Where to go on.</param>
     /// <param name="saved">Whether the visitor has just set a password by a link.</param>
-    private static Results<RazorComponentResult, RedirectHttpResult> Show(HttpContext http, string? returnUrl, bool? saved) =>
-        http.User.HasAccount() ? LocalUrl.Redirect(returnUrl) : Page(new(null, null, false, returnUrl), [], saved ?? false);
+    /// <param name="deleted">Whether the visitor has just deleted their account.</param>
+    private static Results<RazorComponentResult, RedirectHttpResult> Show(
+        HttpContext http, string? returnUrl, bool? saved, bool? deleted) => http.User.HasAccount()
+        ? LocalUrl.Redirect(returnUrl)
+        : SignInPage.Render(
+            new() { Form = new(null, null, false, returnUrl), Errors = [], HasNewPassword = saved ?? false, IsDeleted = deleted ?? false });
 
     private static ValueTask<object?> CheckAllowanceAsync(EndpointFilterInvocationContext context, EndpointFilterDelegate next)
     {
@@ -82,8 +86,8 @@ internal static class SignInEndpoints
         return TypedResults.LocalRedirect("/");
     }
 
-    private static RazorComponentResult Page(SignInForm form, FormErrors errors, bool hasNewPassword = false) =>
-        SignInPage.Render(new() { Form = form, Errors = errors, HasNewPassword = hasNewPassword }).WithStatus(errors);
+    private static RazorComponentResult Page(SignInForm form, FormErrors errors) =>
+        SignInPage.Render(new() { Form = form, Errors = errors }).WithStatus(errors);
 
     private static RazorComponentResult SecondFactorView(bool remember, string? returnUrl, FormErrors errors) =>
         SecondFactorPage.Render(new(remember, returnUrl, errors)).WithStatus(errors);

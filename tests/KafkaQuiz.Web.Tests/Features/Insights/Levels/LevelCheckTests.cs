@@ -57,6 +57,13 @@ public sealed class LevelCheckTests(ClassPeople people) : IClassFixture<ClassPeo
         Assert.Contains("you rose in 3 chapters and fell in 0", browser.Text, StringComparison.Ordinal);
         var export = await GetAsync(browser, "/api/v1/me/export");
         Assert.Contains((await AskedAsync(first))[0], export.GetRawText(), StringComparison.Ordinal);
+        var exported = export.GetProperty("levelChecks")[0];
+        Assert.Equal("Known", exported.GetProperty("chapters")[0].GetProperty("level").GetString());
+        Assert.All(exported.GetProperty("answers").EnumerateArray(), answer =>
+        {
+            Assert.NotEmpty(answer.GetProperty("question").GetString()!);
+            Assert.Equal(answer.GetProperty("isRight").GetBoolean(), answer.GetProperty("text")[0].GetString() != "I don't know");
+        });
 
         await browser.SubmitAsync("/attempts", ("scope", "1"));
         var quiz = await Site.DatabaseAsync(database => database.Set<Attempt>().FindAsync([IdOf(browser)], Token).AsTask());

@@ -184,9 +184,10 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
         bool isDeleted = await database.InOneTransactionAsync(
             () => InstructorLabErasure.DeleteUnusedAsync(database, lab.Id, cancellationToken), cancellationToken);
         if (isDeleted) return [];
+        string uses = await NameAssignmentsAsync(lab, cancellationToken);
         return new("", T(
-            "과제로 낸 실습은 삭제할 수 없습니다. 실기 시험의 일부일 때도 마찬가지입니다. 학습자의 결과가 함께 사라지기 때문입니다.",
-            "A lab cannot be deleted while an assignment uses it, also as a part of an exam. Its learners would lose their results."));
+            $"과제로 낸 실습은 학습자의 결과가 함께 사라지므로 삭제할 수 없습니다. 이 실습을 쓰는 과제: {uses}",
+            $"A lab cannot be deleted while an assignment uses it, because its learners would lose their results. It is used by: {uses}"));
     }
 
     public async Task<object> ExportAsync(Guid user, CancellationToken cancellationToken)
@@ -199,6 +200,25 @@ internal sealed class ManageLabs(KafkaQuizDbContext database, CurrentCourse cour
 
     private static async Task<InstructorLab?> FindAsync(IQueryable<InstructorLab> labs, string id, CancellationToken cancellationToken) =>
         OwnLab.IsOwn(id) ? await labs.SingleOrDefaultAsync(lab => lab.Id == id, cancellationToken) : null;
+
+    /// <summary>Assignments of classes that the owner does not teach are only counted.</summary>
+    private async Task<string> NameAssignmentsAsync(InstructorLab lab, CancellationToken cancellationToken)
+    {
+        var taught = database.EnrolledMembers().Where(member => member.UserId == lab.OwnerId && member.Role != ClassRole.Learner);
+        var uses = await (
+            from assignment in database.AssignmentsWithLab(lab.Id).AsNoTracking()
+            join classroom in database.Set<Classroom>() on assignment.ClassId equals classroom.Id
+            orderby classroom.Name, assignment.Title
+            select new { Assignment = assignment, Class = classroom.Name, IsTaught = taught.Any(member => member.ClassId == classroom.Id) })
+            .ToListAsync(cancellationToken);
+        var names = uses.Where(use => use.IsTaught).Select(use => $"‘{Title(use.Assignment)}’ ({use.Class})").ToList();
+        int others = uses.Count - names.Count;
+        if (others > 0) names.Add(T($"다른 강사의 과제 {others}개", $"{Plural(others, "assignment")} of other instructors"));
+        return string.Join(", ", names);
+
+        string Title(Assignment assignment) =>
+            assignment.Title.Length > 0 ? assignment.Title : assignment.IsOrdinaryLab() ? lab.Title : T("실기 시험", "Practical exam");
+    }
 
     private IQueryable<InstructorLab> Owned(Guid owner) => database.Set<InstructorLab>().AsNoTracking().Where(lab => lab.OwnerId == owner);
 

@@ -54,8 +54,8 @@ internal static class OwnLabPages
         LabSharingEndpoints.MapPages(labs);
     }
 
-    private static Task<IResult> ListAsync(HttpContext http, ManageLabs labs, CancellationToken cancellationToken) =>
-        RenderListAsync(http, labs, [], cancellationToken);
+    private static async Task<IResult> ListAsync(HttpContext http, bool? deleted, ManageLabs labs, CancellationToken cancellationToken) =>
+        OwnLabListPage.Render(new(await labs.ListAsync(http.User.UserId(), cancellationToken), [], deleted ?? false));
 
     private static async Task<IResult> CreateAsync(
         HttpContext http, IFormCollection form, ManageLabs labs, CancellationToken cancellationToken)
@@ -133,7 +133,7 @@ internal static class OwnLabPages
     {
         if (await labs.FindOwnedAsync(http.User.UserId(), lab, cancellationToken) is not { } stored) return TypedResults.NotFound();
         var errors = await labs.DeleteAsync(stored, cancellationToken);
-        return errors.Count == 0 ? new SeeOther("/own-labs") : await RenderListAsync(http, labs, errors, cancellationToken);
+        return errors.Count == 0 ? new SeeOther("/own-labs?deleted=true") : await RenderListAsync(http, labs, errors, cancellationToken);
     }
 
     private static string DescribeRefusal(bool isSaved, string action)

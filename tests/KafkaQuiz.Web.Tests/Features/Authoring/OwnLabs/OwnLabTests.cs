@@ -238,6 +238,26 @@ public abstract partial class OwnLabTests(ClassPeople people)
     }
 
     [Fact]
+    public async Task The_refusal_to_delete_a_lab_names_its_assignments_in_the_owners_classes_and_counts_the_others()
+    {
+        var (made, foreign) = (await people.ClassAsync(), await people.ClassAsync());
+        var owner = people[Who.Instructor];
+        string lab = await owner.CreateLabAsync();
+        await people.Site.DatabaseAsync(async database =>
+        {
+            await database.Set<ClassMember>().Where(row => row.ClassId == foreign.Class.Id && row.Role == ClassRole.Instructor)
+                .ExecuteDeleteAsync(Token);
+            return await database.Set<Assignment>().Where(row => row.Id == made.Lab.Id || row.Id == foreign.Lab.Id)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.Scope, lab).SetProperty(row => row.Title, "3주차"), Token);
+        });
+
+        await owner.OpenAsync("/own-labs/" + lab);
+        await owner.SubmitAsync($"/own-labs/{lab}/delete");
+
+        Assert.Contains($"과제: ‘3주차’ ({made.Class.Name}), 다른 강사의 과제 1개", owner.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Deleting_a_lab_or_its_owner_leaves_nothing_of_it_unless_it_is_assigned()
     {
         var made = await people.ClassAsync();
@@ -252,6 +272,7 @@ public abstract partial class OwnLabTests(ClassPeople people)
 
         await owner.OpenAsync("/own-labs/" + labs[0]);
         await owner.SubmitAsync($"/own-labs/{labs[0]}/delete");
+        Assert.Equal("실습을 삭제했습니다.", owner.Page.QuerySelector(".alert.good")!.TextContent);
         Assert.Equal(2, owner.Page.QuerySelectorAll(".bank-list li").Length);
         string assigned = labs[2];
         var left = await people.Site.DatabaseAsync(async database =>

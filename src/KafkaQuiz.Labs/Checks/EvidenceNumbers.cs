@@ -52,7 +52,7 @@ internal static partial class EvidenceNumbers
         if (question.Asks(Subject.Ranges))
             text = IdRange().Replace(text, ExpandRange);
 
-        // In "2,204" the comma may also separate a partition from its offset.
+        // In "2,204" and "2 204" the separator may also separate a partition from its offset.
         var grouped = RemoveThousandsSeparators(text);
         if (!question.Asks(Subject.Partitions) || FindAll(grouped).Count > 1)
             text = grouped;
@@ -64,7 +64,9 @@ internal static partial class EvidenceNumbers
 
     public static List<string> FindAll(string text) => [.. Number().Matches(text).Select(match => match.Value).Distinct()];
 
-    public static string RemoveThousandsSeparators(string text) => ThousandsSeparator().Replace(text, "");
+    /// <summary>A text groups its digits in one way, so the space in <c>2 120,204</c> parts two numbers.</summary>
+    public static string RemoveThousandsSeparators(string text) =>
+        (ThousandsComma().IsMatch(text) ? ThousandsComma() : OtherThousandsSeparator()).Replace(text, "");
 
     private static string RemoveOtherSubjects(string text, Question question)
     {
@@ -95,7 +97,8 @@ internal static partial class EvidenceNumbers
     }
 
     [GeneratedRegex(
-        @"(?<![a-z.]) (?<key>[a-z]+(?:\.[a-z]+)+ | acks) (?:\s*(?:[=:은는이가]|is|of|was)\s* | \s+) -?[0-9]+ (?:,[0-9]{3})*", Options)]
+        @"(?<![a-z.]) (?<key>[a-z]+(?:\.[a-z]+)+ | acks) (?:\s*(?:[=:은는이가]|is|of|was)\s* | \s+) -?[0-9]+ (?:[,\x20][0-9]{3}(?![0-9]))*",
+        Options)]
     private static partial Regex Setting();
 
     /// <summary>Numbers that no cause asks for: times, ports, shares, replica counts and rates.</summary>
@@ -143,7 +146,10 @@ internal static partial class EvidenceNumbers
     private static partial Regex Brackets();
 
     [GeneratedRegex("(?<=[0-9]),(?=[0-9]{3}(?![0-9]))")]
-    private static partial Regex ThousandsSeparator();
+    private static partial Regex ThousandsComma();
+
+    [GeneratedRegex("(?<=(?<![0-9])[0-9]{1,3})[ '’_](?=[0-9]{3}(?![0-9]))")]
+    private static partial Regex OtherThousandsSeparator();
 
     [GeneratedRegex("[0-9]+")]
     private static partial Regex Number();

@@ -23,12 +23,14 @@ internal static partial class QuotedEvidence
             return false;
         var text = answer.Normalize(NormalizationForm.FormKC);
         var areNumbers = expected.All(value => value.All(char.IsAsciiDigit));
-        return areNumbers ? MatchesNumbers(cause, text, expected) : MatchesName(text, expected);
+        return areNumbers
+            ? MatchesNumbers(cause, text, expected) && !EvidenceRoles.AreSwapped(cause, text, expected)
+            : MatchesName(text, expected);
     }
 
     private static bool MatchesNumbers(string cause, string text, IReadOnlyList<string> expected)
     {
-        // The literal readings accept the right numbers under an unexpected label, with commas between thousands or between numbers.
+        // The literal readings accept the right numbers under an unexpected label, with separators between thousands or between numbers.
         IReadOnlyList<string>[] readings =
         [
             EvidenceNumbers.Read(cause, text) ?? [],

@@ -21,7 +21,8 @@ internal sealed record CommandLine(
     /// <summary>The command of Docker or Compose that it runs; null for any other tool.</summary>
     public DockerSyntax? Docker { get; init; }
 
-    private static readonly string[] wrappers = ["cmd", "cmd.exe", "sudo", "docker", "podman", "kubectl", "bash", "sh", "env", "exec", "nohup", "time"];
+    private static readonly string[] wrappers =
+        ["cmd", "cmd.exe", "sudo", "docker", "podman", "kubectl", "oc", "bash", "sh", "env", "exec", "nohup", "time"];
 
     private static readonly string[] shells = ["bash", "sh", "zsh", "ash", "dash"];
 
@@ -65,7 +66,9 @@ internal sealed record CommandLine(
         if (DockerParser.IsTool(program) && !words.Any(word => word is "exec" or "run")) return (program, [.. words.Skip(at + 1)]);
         if (wrappers.Contains(words[at]) || DockerParser.IsTool(program))
         {
-            int inside = at + 1;
+            // A pod or a namespace may be named like a tool, too.
+            int dashes = words.Any(word => word is "kubectl" or "oc") ? words.ToList().IndexOf("--") : -1;
+            int inside = Math.Max(at, dashes) + 1;
             while (inside < words.Count && KafkaTool.Find(ToolName(words[inside])) is null) inside++;
             if (inside < words.Count) at = inside;
         }

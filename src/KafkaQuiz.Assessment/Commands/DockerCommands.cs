@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using KafkaQuiz.Basics;
 
 namespace KafkaQuiz.Assessment.Commands;
 
@@ -19,7 +20,7 @@ internal static partial class DockerCommands
         ["docker compose version"] = ["--short", "--format"],
     };
 
-    public static bool IsCommand(string text) => CommandStart().IsMatch(text);
+    public static bool IsCommand(string text) => CommandStart().IsMatch(text[ShellPrompt.Length(text)..].TrimStart());
 
     /// <summary>Whether the text does the same as one of the answers; null unless it and an answer are Docker commands.</summary>
     public static bool? Compare(IEnumerable<string> answers, string text)

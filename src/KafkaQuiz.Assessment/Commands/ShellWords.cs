@@ -36,7 +36,8 @@ internal static partial class ShellWords
     /// <summary>One line from continued ones, without a prompt (<c>$ </c>, <c>me@host:~$ </c>, <c>C:\kafka&gt;</c>) in front.</summary>
     private static string Joined(string line)
     {
-        string text = Prompt().Replace(line.ReplaceLineEndings("\n").Trim(), "");
+        string text = line.ReplaceLineEndings("\n").Trim();
+        text = Prompt().Replace(text[ShellPrompt.Length(text)..].TrimStart(), "");
         var joined = new StringBuilder(text.Length);
         foreach (string part in text.Split('\n'))
         {
@@ -62,8 +63,8 @@ internal static partial class ShellWords
         "명령 하나만 입력해 주세요. 파이프(|), 리다이렉션(<, >), ;, &, 명령 치환은 채점하지 않습니다. 값에 이런 문자가 있으면 따옴표로 감싸 주세요.",
         "Enter one command only: pipes, redirections, ;, & and command substitution are not graded. Quote any value that contains these characters.");
 
-    // What a terminal prints before the line, or PowerShell's & that starts a path.
-    [GeneratedRegex(@"^(?:(?:PS )?[A-Za-z]:\\[^>\n""]*>\s*|\[?[\w.-]+@[\w.-]+[^\n$#%]*[$#%]\s+|[$#%>]\s+)?(?:&\s+(?=[.""'\w]))?", RegexOptions.CultureInvariant)]
+    // An answer has no comment or redirection at its start, so more is a prompt than in a terminal. PowerShell's & starts a path.
+    [GeneratedRegex(@"^(?:\[?[\w.-]+@[\w.-]+[^\n$#%]*[$#%]\s+|#\s+|>\s*)?(?:&\s+(?=[.""'\w]))?", RegexOptions.CultureInvariant)]
     private static partial Regex Prompt();
 
     [GeneratedRegex(@"\\(?:kafka|connect)-[\w-]+(?=[\s.""']|$)|\.bat(?=[\s""']|$)", RegexOptions.CultureInvariant | RegexOptions.IgnoreCase)]

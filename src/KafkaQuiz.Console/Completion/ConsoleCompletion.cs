@@ -40,7 +40,7 @@ public static class ConsoleCompletion
         return (start, current, FileCommands.Contains(words[0]) ? await Paths.OfAsync(session, current, cancel) : OfBuiltin(session, words[0], current));
     }
 
-    /// <summary>Without what may stand before a command: assignments, sudo, nohup, timeout N, docker exec NAME.</summary>
+    /// <summary>Without what may stand before a command: assignments, sudo, nohup, timeout N, docker exec, kubectl exec.</summary>
     private static IReadOnlyList<string> CommandWords(IReadOnlyList<string> words)
     {
         var at = 0;
@@ -51,6 +51,8 @@ public static class ConsoleCompletion
                 at++;
             else if (word == "timeout")
                 at += 2;
+            else if (DockerExec.FindPodCommand([.. words.Skip(at)]) is { } start)
+                at += start;
             else if (word == "docker")
             {
                 at += words.ElementAtOrDefault(at + 1) == "compose" ? 3 : 2;

@@ -2,8 +2,8 @@ namespace KafkaQuiz.Console.Shell;
 
 /// <summary>
 /// <c>docker exec -it broker kafka-topics …</c> and <c>docker compose exec broker …</c> as readers of the course type them: there is
-/// no Docker here, the command inside is run. <c>sudo</c>, <c>nohup</c> and <c>winpty</c> are passed over likewise, and
-/// <see cref="RunClass"/> becomes its tool.
+/// no Docker here, the command inside is run. <c>kubectl exec POD --</c>, <c>sudo</c>, <c>nohup</c> and <c>winpty</c> are passed over
+/// likewise, and <see cref="RunClass"/> becomes its tool.
 /// </summary>
 internal static class DockerExec
 {
@@ -24,6 +24,8 @@ internal static class DockerExec
                 words = words[1..];
             else if (words is ["docker" or "docker-compose" or "podman", ..])
                 words = StripDocker(words);
+            else if (FindPodCommand(words) is { } start && start < words.Count)
+                words = words[start..];
             else if (words is [var shell, var script, ..] && Subshell.IsShell(shell) && IsKafkaScript(script))
                 words = words[1..];
             else if (words.Count > 0 && IsRunClass(words[0]))
@@ -33,6 +35,14 @@ internal static class DockerExec
         }
 
         throw Subshell.NestedTooDeeply();
+    }
+
+    /// <summary>Where the command of <c>kubectl exec … --</c> or <c>kubectl run … --</c> begins; null in any other line.</summary>
+    public static int? FindPodCommand(IReadOnlyList<string> words)
+    {
+        var own = words.TakeWhile(word => word != "--").ToList();
+        bool runsInPod = own is ["kubectl" or "oc", ..] && own.Exists(word => word is "exec" or "run");
+        return runsInPod && own.Count < words.Count ? own.Count + 1 : null;
     }
 
     private static bool IsRunClass(string word) => ToolTable.NameOf(word) == RunClass.Name;

@@ -24,17 +24,14 @@ internal static partial class PastedCharacters
     /// <summary>The Windows path of one of Kafka's tools that stands at a place: <c>bin\windows\kafka-topics.bat</c>; empty where none does.</summary>
     public static string WindowsTool(string text, int at) => WindowsPath().Match(text, at).Value;
 
-    /// <summary>The length of a shell prompt that was copied with the command at this place: <c>$ </c>, <c>C:\kafka&gt;</c>.</summary>
-    public static int PromptLength(string text, int at) => Prompt().Match(text, at).Length;
-
-    /// <summary>The same on a continued line: the prompt of bash, PowerShell or cmd, if an option follows it.</summary>
+    /// <summary>The length of the prompt of bash, PowerShell or cmd on a continued line, if an option follows it.</summary>
     public static int SecondPromptLength(string text, int at) => SecondPrompt().Match(text, at).Length;
 
     /// <summary>The ^ of cmd or the ` of PowerShell that ends a line at this place, with the line end; empty where none does.</summary>
     public static string WindowsContinuation(string text, int at) => Continuation().Match(text, at).Value;
 
     /// <summary>Whether a word names what tutorials for Windows run over several lines.</summary>
-    public static bool IsTool(string word) => word is "docker" or "docker-compose" || ToolTable.FindEntry(word) is not null;
+    public static bool IsTool(string word) => word is "docker" or "docker-compose" or "kubectl" || ToolTable.FindEntry(word) is not null;
 
     /// <summary>Whether the line is a Kafka command behind <c>#</c>, which is root's prompt as well as the sign of a comment.</summary>
     public static bool IsBehindRootPrompt(string line) => RootPrompt().IsMatch(line);
@@ -92,23 +89,6 @@ internal static partial class PastedCharacters
 
     [GeneratedRegex(@"\{\s*[\u201C\u201D][\w.-]+[\u201C\u201D]\s*:")]
     private static partial Regex CurlyJsonName();
-
-    /// <summary>Kafka's older guides have the prompt &gt;, which elsewhere is a redirection.</summary>
-    [GeneratedRegex(
-        """
-        \G(?:\([\w.-]+\)[ ])?(?:                                # (base), of a Python environment
-            [$%]> | [$%❯](?=[^\S\n])
-          | >(?=\s+\S*kafka-[a-z-]+(?:\.(?:sh|bat)\s|\s+--))
-          | [\w.-]+@[\w.-]+:[^\s$\#]*[$\#]                      # user@host:~$
-          | \[[\w.-]+@[^\]\n]*\][$\#]                           # [user@host ~]$
-          | [\w.-]+@[\w.-]+[ ][^\s%]+[ ]%(?=[^\S\n])            # zsh on macOS
-          | (?:[\w.-]+:[/~][^\s$\#]*|(?:ba)?sh-[0-9.]+)[$\#](?=[^\S\n])  # in containers
-          | PS(?:[ ](?:[A-Za-z]:\\|/)[^<>|\n]*)?>               # PowerShell
-          | [A-Za-z]:\\(?:(?!\.(?:bat|sh)\s|\s--)[^<>|\n])*(?<!\s|\.bat)>  # cmd, but no command that is redirected
-        )
-        """,
-        RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Prompt();
 
     [GeneratedRegex(@"\G(?:>>?|More\?)(?=[^\S\n]+--[a-z])")]
     private static partial Regex SecondPrompt();

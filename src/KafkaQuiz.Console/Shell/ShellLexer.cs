@@ -116,7 +116,7 @@ internal sealed partial class ShellLexer(string text, int depth = 0)
             else if (text[_at] == '#')
                 _at = text.IndexOf('\n', _at) is >= 0 and var end ? end : text.Length;
             else if (_isLineStart)
-                (_at, _isLineStart) = (_at + PastedCharacters.PromptLength(text, _at), false);
+                (_at, _isLineStart) = (_at + ShellPrompt.Length(text, _at), false);
             else
                 return;
         }

@@ -16,6 +16,7 @@ public sealed class CompletionTests
     [InlineData("ec|", "echo")]
     [InlineData("cat a | kafka-console-p|", "kafka-console-producer")]
     [InlineData("X=1 sudo docker exec -it broker kafka-log|", "kafka-log-dirs")]
+    [InlineData("kubectl exec -it kafka-0 -- kafka-log|", "kafka-log-dirs")]
     [InlineData("timeout 10 kafka-met|", "kafka-metadata-quorum")]
     [InlineData("kafka-topics --cre|", "--create")]
     [InlineData("kafka-topics --cre| --topic x", "--create")]

@@ -51,6 +51,9 @@ public sealed class ShellTests
         { "echo gone > /dev/null", "" },
         { "docker exec -it broker-1 echo inside", "inside\n" },
         { "docker compose exec -T broker echo inside", "inside\n" },
+        { "kubectl -n kafka exec -it kafka-0 -c broker -- echo inside", "inside\n" },
+        { "seq 2 | oc exec -i kafka-0 -- sh -c 'wc -l'", "2\n" },
+        { "kubectl run client -ti --image=apache/kafka --rm=true -- echo inside", "inside\n" },
         { "sudo echo x", "x\n" },
         { "nohup echo x", "x\n" },
         { "for i in 1 2 3; do echo $i; done", "1\n2\n3\n" },
@@ -165,7 +168,9 @@ public sealed class ShellTests
     [InlineData("help kafka-topik", 1, "Did you mean kafka-topics?")]
     [InlineData("{ echo a; }", 126, "Grouped")]
     [InlineData("docker ps", 126, "Docker")]
-    [InlineData("kubectl get pods", 127, "kubectl")]
+    [InlineData("kubectl get pods", 127, "There is no Kubernetes")]
+    [InlineData("kubectl exec kafka-0 --", 127, "There is no Kubernetes")]
+    [InlineData("terraform plan", 127, "terraform: no such command")]
     [InlineData("seq 99999999999", 126, "seq")]
     [InlineData("echo 'open", 2, "single quote")]
     [InlineData("echo \"open", 2, "double quote")]
@@ -188,7 +193,8 @@ public sealed class ShellTests
     {
         var session = new ConsoleSession(ConsoleCluster.Any("127.0.0.1:1"));
         using var error = new StringWriter();
-        var exit = await KafkaConsole.RunAsync("kubectl get pods", session, new ConsoleStreams(TextWriter.Null, error), TestContext.Current.CancellationToken);
+        var exit = await KafkaConsole.RunAsync(
+            "terraform plan", session, new ConsoleStreams(TextWriter.Null, error), TestContext.Current.CancellationToken);
         Assert.Equal(127, exit);
         Assert.Contains("이 콘솔에 없는 명령입니다", error.ToString(), StringComparison.Ordinal);
     }

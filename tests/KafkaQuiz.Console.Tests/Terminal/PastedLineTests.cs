@@ -14,6 +14,18 @@ public sealed class PastedLineTests
     [InlineData("  %> ")]
     [InlineData("❯ ")]
     [InlineData("> ")]
+    [InlineData(">")]
+    [InlineData(">./")]
+    [InlineData("> docker exec -it kafka ")]
+    [InlineData("➜ ")]
+    [InlineData("➜  ")]
+    [InlineData("➜  ~ ")]
+    [InlineData("➜  kafka  bin/")]
+    [InlineData("➜ kafka_2.13-4.3.1 bin/")]
+    [InlineData("➜  kafka git:(trunk) ✗ ")]
+    [InlineData("➜  docker docker exec kafka ")]
+    [InlineData("➜  docker exec kafka ")]
+    [InlineData("@amy ➜ /workspaces/kafka (main) $ ")]
     [InlineData("[user@host ~]$ ")]
     [InlineData("[root@ip-10-0-0-1 kafka]#")]
     [InlineData("(base) user@host:~/kafka$ ")]
@@ -35,6 +47,7 @@ public sealed class PastedLineTests
     [InlineData("kafka-topics.bat `\n  --list `\n  --version")]
     [InlineData("PS C:\\kafka> .\\bin\\windows\\kafka-topics.bat `\n>> --version")]
     [InlineData("docker exec -it kafka ^\n  kafka-topics.sh ^\n  --version")]
+    [InlineData("kubectl exec -it kafka-0 -- \\\n  kafka-topics.sh --version")]
     [InlineData("$> $KAFKA_HOME/bin/kafka-topics.sh \\\n> --version")]
     public async Task A_continued_command_runs_as_one(string lines) => Assert.Equal(Version, await PasteAsync(lines));
 
@@ -45,6 +58,10 @@ public sealed class PastedLineTests
     [InlineData("echo `\necho a\n`", "a\n")]
     [InlineData("echo a \\\n> f\ncat f", "a\n")]
     [InlineData("C:\\kafka\\bin\\windows\\kafka-topics.bat --version>f; cat f", Version)]
+    [InlineData("echo a > f\n> f\ncat f", "")]
+    [InlineData(">kafka-notes.txt echo a\ncat kafka-notes.txt", "a\n")]
+    [InlineData("> f kafka-topics --version\n>>f echo a\ncat f", Version + "a\n")]
+    [InlineData("➜ echo a\n➜  kafka echo b\n> echo c", "a\nb\nc\n")]
     [InlineData("cat <<EOF\n$> a ^\nEOF", "$> a ^\n")]
     public async Task What_only_looks_like_them_keeps_its_meaning(string lines, string output) =>
         Assert.Equal(output, await PasteAsync(lines));

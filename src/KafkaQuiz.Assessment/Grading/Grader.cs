@@ -8,7 +8,7 @@ public static class Grader
     /// <summary>
     /// Version of the rules of grading, kept with every grade. Raise it with every change that can give a stored response another fraction.
     /// </summary>
-    public const int Version = 9;
+    public const int Version = 10;
 
     /// <summary>Grades <paramref name="response"/> by the rule of its kind (docs/reference/questions.md).</summary>
     public static GradedResponse Grade(QuestionVariant variant, Response response) => variant switch

@@ -37,12 +37,14 @@ internal sealed partial class NumberAnswer(
         }
 
         string expanded = NumberedNames.ReplaceWithNumber(Vocabulary.ExpandShorthand(text), context);
-        if (FindNumber(RemoveWorking(expanded)) is not var (value, core))
+        string result = RemoveWorking(expanded);
+        if (FindNumber(result) is not var (value, core))
         {
             var problem = Vocabulary.ChangesMeaning().IsMatch(text) ? null : NumberReader.Read(text, unit.Value, units).Problem;
             return (null, problem ?? notOneNumber, null);
         }
 
+        if (!IsMeasured && CountedThings.FindProblem(result, context.Value) is { } otherThing) return (null, otherThing, null);
         if (IsInOtherUnit(core) && IsGivenInOtherUnit(value))
             return (null, new($"{unit.Value} 단위로 환산한 값을 입력해 주세요.", $"Convert this value to {unit.Value}."), null);
 

@@ -62,6 +62,7 @@ internal static class UnitTables
         Thing("request, req, call, 요청, 호출", "건, 번, 회"),
         Thing("operation, op, IO, I/O, 연산, 입출력", "건, 번, 회"),
         Thing("connection, conn, link, socket, 연결, 커넥션, 소켓"),
+        Thing("listener, 리스너"),
         Thing("packet, pkt, 패킷"),
         Thing("descriptor, fd, file descriptor, file handle, open file, 디스크립터, 파일 디스크립터, 파일 핸들"),
         Thing("map, mmap, mapping, memory map, map area, 맵, 매핑, 메모리 맵"),

@@ -2,7 +2,6 @@ using System.Text.RegularExpressions;
 using KafkaQuiz.Assessment.Numbers;
 using KafkaQuiz.Assessment.Texts;
 using KafkaQuiz.Content;
-using KafkaQuiz.Content.Quantities;
 
 namespace KafkaQuiz.Labs.Evidence;
 
@@ -26,13 +25,7 @@ public static partial class TypedAnswer
                 var reading = new NumberAnswer(new(() => QuestionContext.For(asked.Ask)), asked.Unit, null).Read(text);
                 number = reading.Value ?? NumberReader.Read(Label().Replace(text, ""), asked.Unit).Value;
                 if (number is null) return reading.Problem;
-                if (FindOtherThing(asked, text) is { } other)
-                {
-                    return new(
-                        $"이 질문은 ‘{other}’ 수를 묻지 않습니다. 질문을 다시 확인하고 숫자만 입력해 주세요.",
-                        $"This question does not count “{other}”. Read it again, and enter the number alone.");
-                }
-
+                if (reading.Value is null && CountedThings.FindProblem(text, QuestionContext.For(asked.Ask)) is { } other) return other;
                 break;
             case AnswerKind.Choice when asked.Choices.All(choice => choice.Value != text):
                 return new("보기 중에서 고르세요.", "Choose one of the options.");
@@ -40,28 +33,6 @@ public static partial class TypedAnswer
         answer = new AnswerSeen(text, number, now);
         return null;
     }
-
-    /// <summary>The word by which an answer counts something else than its question: "21 brokers" for "How many cores?".</summary>
-    private static string? FindOtherThing(LabAnswer asked, string text)
-    {
-        var counted = CountedWords().Matches(asked.Ask.En).SelectMany(match => ListWords(match.Groups["words"].Value));
-        var wanted = counted.Select(FindThing).OfType<UnitDefinition>().ToList();
-        var named = ListWords(PerThing().Replace(text, " ")).Where(word => FindThing(word) is not null).ToList();
-        return wanted.Count == 0 || named.Exists(word => wanted.Contains(FindThing(word)!)) ? null : named.FirstOrDefault();
-    }
-
-    private static IEnumerable<string> ListWords(string text) => Word().Matches(text).Select(match => match.Value);
-
-    private static UnitDefinition? FindThing(string word) => UnitTables.Things.FirstOrDefault(thing => thing.IsSpelled(word));
-
-    [GeneratedRegex(@"\b(how many|number of) (?<words>[a-z]+( [a-z]+)?)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex CountedWords();
-
-    [GeneratedRegex(@"(\b(per|each|every|a) |/ ?)\p{L}+", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex PerThing();
-
-    [GeneratedRegex(@"\p{L}+")]
-    private static partial Regex Word();
 
     /// <summary>What tools and people write around an id or a count: <c>LeaderEpoch: 37</c>, <c>broker 2</c>, <c>2번 브로커</c>.</summary>
     /// <remarks>Unlike in a quiz, the question need not use these words, because the answer is copied from a tool's output.</remarks>

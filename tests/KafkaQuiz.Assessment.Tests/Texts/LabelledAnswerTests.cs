@@ -29,10 +29,10 @@ public sealed class LabelledAnswerTests(ITestOutputHelper output)
         Assert.InRange(accepted, right * 98 / 100, right);
     }
 
-    // Unlike the others, these were written with knowledge of the grader. The accepted wrong ones have the right number and a wrong noun.
+    // Unlike the others, these were written with knowledge of the grader. The accepted wrong ones have the right number and a wrong word.
     [Fact]
     public void Of_200_answers_to_the_optional_chapters_only_the_known_ones_are_misgraded() => Assert.Equal(
-        ["--group connect-backup", "t=345", "21 brokers", "12 cores", "12 more threads", "18 listeners", "1800 per partition"],
+        ["--group connect-backup", "t=345", "12 more threads", "1800 per partition"],
         ReadRows("typed-answers-units.tsv").Where(row => Grade(row).IsRight != (row[3] == "right")).Select(row => row[4]));
 
     private static List<string[]> ReadRows(string file)

@@ -29,6 +29,13 @@ public sealed class TypedAnswerTests
     [InlineData("11.2/threads-per-listener",
         "@ (10 network + 8 I/O)|@개 (네트워크 10 + I/O 8)|10 network + 8 io = @|@ threads",
         "@ (or 99)|@ (99)|@ (maybe 10 network + 3 I/O)|@ (10 network, 99 I/O)|@ (10 or 8 threads)")]
+    [InlineData("11.2/cores-with-one-down",
+        "@ cores|@ vCPUs|@ per broker|@ cores per broker|@ for each broker|each broker needs @|브로커당 @개|브로커마다 코어 @개|브로커는 @개 필요"
+        + "|@개의 코어|@ (5 brokers × 10 / 2.4)",
+        "@ brokers|at least @ nodes|@ servers.|brokers: @|브로커 @대|브로커 최소 @개|브로커가 @대 필요합니다|@대의 브로커|@ 브로커입니다")]
+    [InlineData("4.3/idle-count", "@ consumers|@ members|컨슈머 @개", "@ partitions|파티션 @개|@ groups")]
+    [InlineData("4.4/largest-share", "@ partitions|파티션 @개|컨슈머당 @개", "@ consumers|컨슈머 @명")]
+    [InlineData("2.2/maintenance-and-a-failure", "@ controllers|@ nodes|컨트롤러 @대", "@ topics")]
     [InlineData("13.1/segments-and-sockets", "@ fds|@ file descriptors|FD @개|파일 디스크립터 @개", "@ MB|@ fds/s")]
     [InlineData("15.2/length-of-the-queue", "Send-Q @|Send-Q: @|@ conns", "Recv-Q @")]
     [InlineData("14.2/after-the-reboot", "@ (70-base.conf)|vm.swappiness = @", "@ (99.5)|@ (99-other.conf)")]
@@ -45,7 +52,7 @@ public sealed class TypedAnswerTests
         "docker logs kafka-2 -f|docker compose -f compose.yaml logs -f kafka-2|$ sudo docker container logs -tfn50 kafka-2|`@`|@ 명령입니다",
         "docker compose -f logs kafka-2|docker logs -F kafka-2|@ kafka-1|@ --until 5m|docker logs --follow=false kafka-2|@ --tail|@ logs")]
     [InlineData("8.5/wipe-it",
-        "docker compose down -t 5 --volumes|@.",
+        "docker compose down -t 5 --volumes|@.|➜  lab @|>@",
         "docker compose down -V|docker compose -v down|docker compose down --volume|@ --dry-run|@ kafka-1|@ -f compose.yaml|@ --help")]
     [InlineData("8.3/up-in-background",
         "docker compose up --wait|docker compose up kafka-3 kafka-1 kafka-2 --detach=true|docker compose --file=./compose.yaml up -d",
@@ -88,6 +95,8 @@ public sealed class TypedAnswerTests
     [InlineData("로그는 몇 GB인가요?", "GB", 2000, "2000GB", "2TB")]
     [InlineData("2 TB는 몇 GB인가요? (1 GB = 1,000 MB)", "GB", 2000, "2000GB", "2TB")]
     [InlineData("쉬는 컨슈머는 몇 개인가요?", null, 0, "없음|None.|0개예요", "모름|없지 않음")]
+    [InlineData("How many consumers do 6 partitions need?", null, 3, "3 consumers|three members", "3 partitions|three partitions")]
+    [InlineData("파티션이 6개입니다. 컨슈머는 몇 개인가요?", null, 3, "컨슈머 3개|3개", "파티션 3개|파티션 세 개")]
     [InlineData("사과는 모두 몇 상자인가요?", null, 2, "2상자|사과 두 상자입니다", "이 상자|사과이|2봉지|2상자 반")]
     public void An_own_number_is_read_in_the_same_way(string ask, string? unit, int key, string right, string wrong) =>
         Check(Number(ask, unit, key), right, wrong);

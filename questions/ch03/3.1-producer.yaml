@@ -360,7 +360,7 @@ questions:
 
         How do you fix it?
     choices:
-      - text: { ko: "반복문이 끝난 뒤 `producer.close()`를 호출합니다.", en: "Call `producer.close()` after the loop, before the program exits." }
+      - text: { ko: "반복문이 끝난 뒤 `producer.close()`를 호출합니다.", en: "Call `producer.close()` once the loop has finished." }
         correct: true
         why:
           ko: "프로세스가 종료되면 버퍼에 남은 레코드도 사라집니다. `close()`는 그것을 모두 보낸 뒤 닫습니다."

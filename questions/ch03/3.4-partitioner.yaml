@@ -204,7 +204,7 @@ questions:
         why:
           ko: "레코드 하나는 한 파티션에만 기록됩니다."
           en: "A record goes to a single partition."
-      - text: { ko: "아무 데도 기록되지 않고 예외 발생", en: "Nowhere: they conflict, so `send()` throws" }
+      - text: { ko: "둘이 충돌해 기록되지 않고 예외 발생", en: "Nowhere: they conflict, so `send()` throws" }
         why:
           ko: "서로 달라도 오류가 아닙니다. 예외는 6처럼 없는 번호를 적었을 때 납니다."
           en: "They do not have to agree. The send fails only if the partition does not exist, such as 6."

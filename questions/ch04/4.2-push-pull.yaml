@@ -458,7 +458,7 @@ questions:
           ko: "실시간 알림과 야간 배치가 같은 토픽을 읽는 경우를 떠올려 보세요."
           en: "Think of a real-time alerting service and a nightly batch job that read the same topic."
       - text:
-          ko: "푸시 방식에서는 메시지를 디스크에 저장할 수 없어 브로커가 재시작하면 모두 사라집니다."
+          ko: "메시지를 디스크에 저장할 수 없어 브로커가 재시작하면 모두 사라집니다."
           en: "Messages cannot be stored on disk, so they are all lost when the broker restarts."
         why:
           ko: "저장 방식과 전달 방식은 별개입니다. 디스크에 저장하는 push 시스템도 많습니다."

@@ -962,7 +962,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "옛 수량이 나중에 처리되어 새 수량을 덮어씁니다."
+          ko: "예전의 재고 수량이 새 수량을 덮어씁니다."
           en: "An older stock level overwrites a newer one."
         correct: true
         why:

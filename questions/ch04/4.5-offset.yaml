@@ -24,7 +24,7 @@ questions:
       en: |
         A release that went live at 14:05 miscalculated taxi fares. You have stopped all consumers and want the fixed version to reprocess everything **from 14:05 onwards**. Topic `fares` has 12 partitions, each of which received a different number of records. Which option should you use with `--reset-offsets`?
     choices:
-      - text: { ko: "문제의 버전을 배포한 날짜와 시각 14:05를 적은 `--to-datetime`", en: "`--to-datetime`, with 14:05 on that day" }
+      - text: { ko: "그날의 14:05를 적은 `--to-datetime`", en: "`--to-datetime`, with 14:05 on that day" }
         correct: true
         why:
           ko: "파티션마다 그 시각 이후의 첫 레코드를 찾아 줍니다."
@@ -756,7 +756,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "남아 있는 첫 레코드"
+          ko: "각 파티션에 남아 있는 첫 레코드"
           en: "At the oldest record left in each partition"
         correct: true
         why:
@@ -769,7 +769,7 @@ questions:
           ko: "코드에서 위치를 직접 옮기면 커밋된 오프셋보다 우선합니다."
           en: "A position that the code sets overrides the committed offset."
       - text:
-          ko: "파티션의 끝"
+          ko: "각 파티션의 끝"
           en: "At the end of each partition"
         why:
           ko: "끝으로 옮기는 것은 `seekToEnd()`입니다."

@@ -113,7 +113,7 @@ questions:
           ko: "그렇다면 전부터 돌던 인스턴스도 쓰지 못합니다. 리더는 이미 다른 브로커로 넘어갔습니다."
           en: "In that case, the older instances could not write either. Leadership has already moved to other brokers."
       - text:
-          ko: "전부터 돌던 인스턴스들이 연결을 다 차지해, 새 인스턴스가 다른 브로커에 접속하지 못합니다."
+          ko: "전부터 돌던 인스턴스들이 남은 브로커에 맺을 수 있는 연결을 모두 차지했습니다."
           en: "The older instances have used up all the connections to the remaining brokers."
         why:
           ko: "로그는 `b1`에 접속하지 못했다는 내용입니다. 남은 브로커에는 접속을 시도조차 하지 않았습니다."

@@ -623,7 +623,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "인덱스 파일이 공간을 미리 잡아 둡니다."
+          ko: "활성 세그먼트의 인덱스가 아직 쓰지 않은 공간을 미리 잡아 둡니다."
           en: "The active segment's indexes include reserved space that is not used yet."
         correct: true
         why:
@@ -636,13 +636,13 @@ questions:
           ko: "큰 것은 `.log`가 아니라 인덱스입니다. 압축은 프로듀서가 하고, 그 크기가 `.log`에 그대로 보입니다."
           en: "It is the indexes that are large, not the `.log`. Compression is done by producers, and the size of the `.log` already reflects it."
       - text:
-          ko: "지워진 세그먼트가 `ls`에는 아직 남아 있습니다."
+          ko: "지워진 세그먼트가 첫 번째 값에는 아직 들어 있습니다."
           en: "Segments that were deleted are still counted in the first figure."
         why:
           ko: "지워질 파일에는 `.deleted`가 붙습니다. 목록의 파일은 모두 쓰이고 있습니다."
           en: "Files that are about to be removed end in `.deleted`. All the files listed here are in use."
       - text:
-          ko: "다른 브로커에 있는 복제본의 크기까지 더해졌습니다."
+          ko: "첫 번째 값에는 다른 브로커의 복제본까지 들어 있습니다."
           en: "The first figure includes the replicas on other brokers."
         why:
           ko: "`ls`와 `du`는 이 서버의 폴더만 봅니다."

@@ -146,7 +146,7 @@ questions:
         Broker 3 was down for two hours because of electrical work and has just restarted. A write-heavy topic does not list 3 in its `Isr` yet. How does the broker rejoin the ISR?
     choices:
       - text:
-          ko: "꺼져 있던 동안 밀린 레코드를 리더에서 모두 가져와 따라잡으면 관리자가 손대지 않아도 ISR로 돌아옵니다."
+          ko: "밀린 레코드를 리더에서 다 가져오면 저절로 돌아옵니다."
           en: "Automatically, once it has fetched what it missed from the leader."
         correct: true
         why:

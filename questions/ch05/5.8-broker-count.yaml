@@ -378,9 +378,9 @@ questions:
     ask:
       ko: |
         하루 2 GB만 쓰는 예약 확인 서비스를 새로 엽니다. 계산으로는 브로커 한 대로도 남습니다. 다만 서버 한 대가 고장 나도 예약 확인은 계속 보내야 하고,
-        성공한 쓰기를 잃어서도 안 됩니다. 몇 대로 시작해야 하나요?
+        그동안에도 모든 쓰기를 브로커 두 대에 저장해야 합니다. 몇 대로 시작해야 하나요?
       en: |
-        A new booking confirmation service writes only 2 GB a day, so on capacity alone a single broker is more than enough. However, confirmations must keep going out if one server fails, and no acknowledged write may be lost. How many brokers should you start with?
+        A new booking confirmation service writes only 2 GB a day, so on capacity alone a single broker is more than enough. However, confirmations must keep going out if one server fails, and even then every write must be stored on two brokers. How many brokers should you start with?
     shuffle: false
     choices:
       - text: { ko: "1대로 시작하고, 매일 밤 디스크를 백업합니다.", en: "1 broker, with a nightly backup of the disk." }
@@ -391,7 +391,7 @@ questions:
         why:
           ko: "한 대가 꺼지면 남은 복제본 하나에만 쓰게 됩니다. 복제본 두 개를 요구하면 쓰기가 멈춥니다."
           en: "With one down, only one copy is written; if you insist on two, writes stop."
-      - text: { ko: "3대로 시작하고, 토픽의 복제 계수를 3으로 합니다.", en: "3 brokers, with a replication factor of 3." }
+      - text: { ko: "3대로 시작하고, 복제 계수를 3으로 합니다.", en: "3 brokers, with a replication factor of 3." }
         correct: true
         why:
           ko: "한 대가 꺼져도 복제본 두 개에 쓸 수 있습니다. 데이터가 적은 서비스는 용량이 아니라 장애 대비를 기준으로 브로커 수를 정합니다."

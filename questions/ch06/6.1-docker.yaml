@@ -379,7 +379,7 @@ questions:
         why: { ko: "컨테이너에 호스트의 폴더를 마운트해 무엇이든 읽고 고칠 수 있습니다.", en: "Members can mount any host directory into a container and read or modify its contents." }
       - text: { ko: "그룹에 넣으면 컨테이너마다 비밀번호를 물어 불편합니다.", en: "Every container will ask members for a password." }
         why: { ko: "컨테이너를 띄울 때 비밀번호를 묻지 않습니다.", en: "Starting a container does not require a password." }
-      - text: { ko: "한 그룹에는 다섯 명까지만 넣을 수 있습니다.", en: "The group is limited to five members per host." }
+      - text: { ko: "이 그룹에는 서버마다 다섯 명까지만 넣을 수 있습니다.", en: "The group is limited to five members per host." }
         why: { ko: "그런 제한은 없습니다.", en: "There is no such limit." }
       - text: { ko: "그룹에 넣어도 이미지를 내려받을 때는 `sudo`가 필요합니다.", en: "Members will still need `sudo` for image pulls." }
         why: { ko: "내려받기도 `sudo` 없이 됩니다.", en: "Members can pull images without it too." }

@@ -248,9 +248,9 @@ questions:
     scoring: right-minus-wrong
     ask:
       ko: |
-        세 노드가 모두 `broker,controller`입니다. 브로커 설정을 하나 바꾸려고 2번 노드를 다시 시작합니다. 두 역할을 **나누어 두었다면 겪지 않았을** 일을 모두 고르세요.
+        세 노드가 모두 `broker,controller`입니다. 브로커 설정을 하나 바꾸려고 2번 노드를 다시 시작합니다. 이때 생기는 일 가운데 **한 노드가 두 역할을 함께 맡은 탓인** 것을 모두 고르세요.
       en: |
-        All three nodes run as `broker,controller`. You restart node 2 to change a broker setting. Select everything that **would not happen if the roles ran on separate nodes**.
+        All three nodes run as `broker,controller`. You restart node 2 to change a broker setting. Select everything that happens **only because one node has both roles**.
     choices:
       - text: { ko: "2번이 활성 컨트롤러였다면 새로 선출해야 합니다.", en: "If node 2 was the active controller, another has to be elected." }
         correct: true

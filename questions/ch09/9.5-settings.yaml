@@ -308,7 +308,7 @@ questions:
       en: |
         A hospital's prescriptions topic has a replication factor of 3, and its producers use `acks=all`. All three brokers are in one server room, on the same power supply. Acknowledged prescriptions must survive a power cut, and throughput must not suffer. What should you change?
     choices:
-      - text: { ko: "브로커를 전원 계통이 서로 독립된 여러 곳에 나누어 설치합니다.", en: "Put the brokers on independent power supplies." }
+      - text: { ko: "브로커를 전원 계통이 서로 독립된 여러 곳에 나누어 설치합니다.", en: "Spread the brokers over places with independent power supplies." }
         correct: true
         why:
           ko: "한꺼번에 꺼지지만 않으면 다른 브로커에 처방전이 남아 있습니다."

@@ -6,7 +6,7 @@ minutes: 35
 difficulty: advanced
 needs: ["10.1", "10.2", "11.2", "12.1", "13.1", "14.2", "15.1", "16.1"]
 proves:
-  - ko: "트래픽으로 브로커의 메모리, 코어, 대역폭, TCP 윈도를 계산할 수 있다."
+  - ko: "트래픽으로 브로커의 메모리, 코어, 대역폭, TCP 윈도우를 계산할 수 있다."
     en: "Can calculate a broker's memory, cores, bandwidth and TCP window from its traffic."
   - ko: "토픽의 설정을 읽어 필요한 디스크립터와 메모리 맵 수를 구할 수 있다."
     en: "Can derive the descriptors and memory maps needed from a topic's settings."
@@ -57,7 +57,7 @@ answers:
     kind: number
     unit: MB
     ask:
-      ko: "TCP 윈도는 최소 몇 MB인가요? (1 MB = 1,000,000바이트)"
+      ko: "TCP 윈도우는 최소 몇 MB인가요? (1 MB = 1,000,000바이트)"
       en: "At least how many MB of TCP window? (1 MB = 1,000,000 bytes)"
   - id: segments
     kind: number
@@ -221,7 +221,7 @@ tasks:
     points: 1
     objective: hardware
     ask:
-      ko: "해외 컨슈머의 연결 하나가 목표 속도를 내는 데 필요한 TCP 윈도를 구하세요."
+      ko: "해외 컨슈머의 연결 하나가 목표 속도를 내는 데 필요한 TCP 윈도우를 구하세요."
       en: "Work out the TCP window that one connection of an overseas consumer needs to reach its target speed."
     shows:
       ko: "브로커의 송신 버퍼, 컨슈머의 수신 버퍼, 양쪽 커널의 상한이 모두 이만큼은 되어야 합니다. 효과는 그 리전에서 `kafka-consumer-perf-test.sh`로 잽니다."
@@ -239,7 +239,7 @@ tasks:
           en: "There is no need to double it. The time in the table is already a round trip."
       - say:
           ko: |
-            왕복 한 번에 윈도 하나만큼 보낼 수 있습니다.
+            왕복 한 번에 윈도우 하나만큼 보낼 수 있습니다.
 
             Mbps를 8로 나누고 초 단위의 왕복 시간을 곱합니다.
           en: |

@@ -49,7 +49,7 @@ questions:
         network blocks nothing. How do records reach that partition?
     choices:
       - text:
-          ko: "프로듀서가 브로커 4에 연결해 보낸다"
+          ko: "프로듀서가 브로커 4에 직접 연결해 보낸다"
           en: "The producer connects directly to broker 4"
         correct: true
         why:

@@ -2,7 +2,7 @@
 section: "15.1"
 objectives:
   bdp:
-    ko: "대역폭과 왕복 시간으로 필요한 윈도와 연결의 최대 속도를 계산할 수 있다."
+    ko: "대역폭과 왕복 시간으로 필요한 윈도우와 연결의 최대 속도를 계산할 수 있다."
     en: "Can calculate the window needed, and a connection's top speed, from bandwidth and round-trip time."
   many-connections:
     ko: "연결이 여럿일 때의 버퍼 크기와 메모리를 계산할 수 있다."
@@ -17,7 +17,7 @@ questions:
       rtt: { pick: [40, 70, 120, 180] }
     ask:
       ko: |
-        해외 리전까지의 회선은 {speed} Mbps이고 `ping`의 결과는 아래와 같습니다. 연결 하나로 회선을 채우려면 윈도가 몇 MB여야 하나요? (1 MB = 1,000,000바이트)
+        해외 리전까지의 회선은 {speed} Mbps이고 `ping`의 결과는 아래와 같습니다. 연결 하나로 회선을 채우려면 윈도우가 몇 MB여야 하나요? (1 MB = 1,000,000바이트)
 
         ```text
         10 packets transmitted, 10 received, 0% packet loss, time 9012ms
@@ -71,7 +71,7 @@ questions:
       rtt: { pick: [20, 40, 50, 80] }
     ask:
       ko: |
-        10 Gbps 회선에서 브로커는 확인받지 않은 데이터를 2,000 KB까지 보낼 수 있고, 컨슈머의 수신 윈도는 {window} KB입니다. 이 연결은 최대 몇 MB/s를 나르나요? (1 MB = 1,000 KB)
+        10 Gbps 회선에서 브로커는 확인받지 않은 데이터를 2,000 KB까지 보낼 수 있고, 컨슈머의 수신 윈도우는 {window} KB입니다. 이 연결은 최대 몇 MB/s를 나르나요? (1 MB = 1,000 KB)
 
         ```text
         10 packets transmitted, 10 received, 0% packet loss, time 9012ms
@@ -93,7 +93,7 @@ questions:
         why: { ko: "받는 쪽이 허용한 것보다 많이 보낼 수 없습니다.", en: "A sender cannot exceed what the receiver allows." }
       - when: "1250"
         why:
-          ko: "회선의 속도입니다. 윈도가 먼저 한계에 닿습니다."
+          ko: "회선의 속도입니다. 윈도우가 먼저 한계에 닿습니다."
           en: "That is the link speed. The window limits it first."
     accept:
       - { given: { window: 100, rtt: 20 }, text: "5" }
@@ -117,12 +117,12 @@ questions:
     level: analyse
     objective: bdp
     ask:
-      ko: "회선마다 연결 하나로 데이터를 계속 보냅니다. 윈도를 500 KB에서 4 MB로 키우면 빨라지는 회선은 어느 것인가요?"
+      ko: "회선마다 연결 하나로 데이터를 계속 보냅니다. 윈도우를 500 KB에서 4 MB로 키우면 빨라지는 회선은 어느 것인가요?"
       en: "Each link carries a continuous transfer on one connection. Which one gets faster when the window grows from 500 KB to 4 MB?"
     choices:
       - text: "1 Gbps, RTT 20 ms"
         correct: true
-        why: { ko: "BDP가 2.5 MB여서 지금의 윈도보다 큽니다.", en: "Its BDP of 2.5 MB exceeds the current window." }
+        why: { ko: "BDP가 2.5 MB여서 지금의 윈도우보다 큽니다.", en: "Its BDP of 2.5 MB exceeds the current window." }
       - text: "10 Gbps, RTT 0.2 ms"
         why: { ko: "BDP가 250 KB여서 이미 회선이 찹니다.", en: "With a BDP of 250 KB, the link is already full." }
       - text: "10 Mbps, RTT 240 ms"
@@ -158,7 +158,7 @@ questions:
       rate: { pick: [33, 47, 58, 72] }
       rtt: { pick: [60, 90, 140] }
     ask:
-      ko: "왕복 {rtt} ms 거리의 클러스터로 초당 {rate} MB를 복사해야 합니다. 회선은 넉넉하지만 연결 하나의 윈도는 0.5 MB로 고정되어 있습니다. 동시에 보내는 연결이 최소 몇 개 필요한가요?"
+      ko: "왕복 {rtt} ms 거리의 클러스터로 초당 {rate} MB를 복사해야 합니다. 회선은 넉넉하지만 연결 하나의 윈도우는 0.5 MB로 고정되어 있습니다. 동시에 보내는 연결이 최소 몇 개 필요한가요?"
       en: "You must copy {rate} MB/s to a cluster that is a round trip of {rtt} ms away. The link has ample capacity, but each connection's window is fixed at 0.5 MB. At least how many connections must send in parallel?"
     answer: ceil(rate * rtt / 1000 / 0.5)
     quantity: { of: count, unit: connection }
@@ -167,7 +167,7 @@ questions:
         why: { ko: "내림하면 목표 속도에 못 미칩니다.", en: "Rounding down falls short of the rate." }
       - when: rate / 0.5
         why:
-          ko: "윈도는 1초가 아니라 왕복마다 한 번 보냅니다."
+          ko: "윈도우는 1초가 아니라 왕복마다 한 번 보냅니다."
           en: "A window is sent once per round trip, not per second."
     accept:
       - { given: { rate: 33, rtt: 60 }, text: "4" }
@@ -177,7 +177,7 @@ questions:
       - { given: { rate: 33, rtt: 60 }, text: "66" }
     solution:
       text:
-        ko: "전송 중이어야 하는 양을 윈도로 나누고 올립니다."
+        ko: "전송 중이어야 하는 양을 윈도우로 나누고 올립니다."
         en: "Divide the data that must be in flight by the window, and round up."
       steps:
         - say: { ko: "전송 중인 양", en: "In flight" }
@@ -247,7 +247,7 @@ questions:
       rtt: { pick: [16, 24, 40] }
       producers: { pick: [20, 25, 50] }
     ask:
-      ko: "프로듀서 {producers}개가 연결 하나씩으로 {speed} Gbps 회선을 똑같이 나누어 씁니다. RTT는 {rtt} ms입니다. 함께 회선을 채우려면 연결마다 윈도가 몇 KB여야 하나요? (1 KB = 1,000바이트)"
+      ko: "프로듀서 {producers}개가 연결 하나씩으로 {speed} Gbps 회선을 똑같이 나누어 씁니다. RTT는 {rtt} ms입니다. 함께 회선을 채우려면 연결마다 윈도우가 몇 KB여야 하나요? (1 KB = 1,000바이트)"
       en: "{producers} producers, with one connection each, share a {speed} Gbps link equally. The RTT is {rtt} ms. How many KB of window does each need for them to fill the link together? (1 KB = 1,000 bytes)"
     answer: speed * 125 * rtt / producers
     quantity: data-size

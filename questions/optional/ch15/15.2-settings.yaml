@@ -16,7 +16,7 @@ questions:
     level: apply
     objective: which-setting
     ask:
-      ko: "다른 대륙의 컨슈머가 TCP 윈도 때문에 레코드를 느리게 받습니다. 버퍼는 모두 기본값이고 커널의 상한은 넉넉합니다. 키워야 할 설정을 모두 고르세요."
+      ko: "다른 대륙의 컨슈머가 TCP 윈도우 때문에 레코드를 느리게 받습니다. 버퍼는 모두 기본값이고 커널의 상한은 넉넉합니다. 키워야 할 설정을 모두 고르세요."
       en: "A consumer on another continent gets its records slowly because of the TCP window. All buffers have their defaults, and the kernel's caps are ample. Select every setting to raise."
     scoring: right-minus-wrong
     choices:
@@ -33,7 +33,7 @@ questions:
       - text: "`send.buffer.bytes`"
         why: { ko: "컨슈머가 보내는 것은 작은 요청뿐입니다.", en: "A consumer sends only small requests." }
       - text: "`socket.request.max.bytes`"
-        why: { ko: "요청 크기의 한도이며 윈도와 상관없습니다.", en: "That limits the size of a request, not the window." }
+        why: { ko: "요청 크기의 한도이며 윈도우와 상관없습니다.", en: "That limits the size of a request, not the window." }
     source: https://kafka.apache.org/43/configuration/broker-configs/#brokerconfigs_socket.send.buffer.bytes
 
   - id: distant-follower
@@ -44,7 +44,7 @@ questions:
       size: { pick: [2097152, 4194304, 8388608] }
     ask:
       ko: |
-        모든 브로커에 아래 설정을 적용했고 커널의 상한도 넉넉합니다. 그런데 먼 데이터 센터의 팔로워는 여전히 작은 TCP 윈도에 묶여 있습니다. 남은 버퍼도 같은 크기로 만드는 **한 줄**을 쓰세요.
+        모든 브로커에 아래 설정을 적용했고 커널의 상한도 넉넉합니다. 그런데 먼 데이터 센터의 팔로워는 여전히 작은 TCP 윈도우에 묶여 있습니다. 남은 버퍼도 같은 크기로 만드는 **한 줄**을 쓰세요.
 
         ```text
         socket.send.buffer.bytes={size:raw}
@@ -216,7 +216,7 @@ questions:
           ko: "이 줄은 이미 수락한 연결이나 상대 주소를 세지 않습니다."
           en: "This line counts neither accepted connections nor peers."
       - text:
-          ko: "처리를 기다리는 요청이 한도에 닿았습니다."
+          ko: "I/O 스레드를 기다리는 요청이 한도에 닿았습니다."
           en: "Requests waiting for an I/O thread are at their limit."
         why:
           ko: "요청 큐는 JVM 안에 있어 `ss`에 보이지 않습니다."

@@ -105,7 +105,7 @@ questions:
           ko: "옛 세그먼트의 인덱스를 힙으로 읽어 들였습니다."
           en: "The indexes of old segments were loaded into the heap."
         why: { ko: "브로커는 인덱스를 힙에 복사하지 않습니다.", en: "A broker does not copy indexes into its heap." }
-      - text: { ko: "클라이언트들이 아직 다시 접속하지 않았습니다.", en: "Most of the clients have not reconnected yet." }
+      - text: { ko: "클라이언트 대부분이 아직 다시 접속하지 않았습니다.", en: "Most of the clients have not reconnected yet." }
         why: { ko: "연결이 차지하는 것은 디스크립터입니다.", en: "What a connection takes is a descriptor." }
       - text: { ko: "커널이 여러 파일의 맵을 하나로 합쳤습니다.", en: "The kernel has merged the maps of several files." }
         why: { ko: "서로 다른 파일은 맵 하나에 들어가지 않습니다.", en: "Different files cannot share one map." }

@@ -185,7 +185,7 @@ questions:
       ko: "입력 파티션이 1개인 Streams 애플리케이션이 `mapValues`의 계산 때문에 밀립니다. 키는 다양하고, 인스턴스를 4개로 늘려도 하나만 일합니다. 무엇을 늘려야 하나요?"
       en: "A Streams application with 1 input partition falls behind because of a calculation in `mapValues`. There are many keys, but with 4 instances only one is busy. What do you need more of?"
     choices:
-      - text: { ko: "애플리케이션이 읽는 입력 토픽의 파티션", en: "Input partitions" }
+      - text: { ko: "입력 토픽의 파티션", en: "Input partitions" }
         correct: true
         why:
           ko: "태스크 수는 입력 파티션 수를 따릅니다."

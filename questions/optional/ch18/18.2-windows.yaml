@@ -341,8 +341,8 @@ questions:
           ko: "`commit.interval.ms`를 줄여 캐시를 더 자주 비웁니다."
           en: "Lower `commit.interval.ms` so that the cache is emptied sooner."
         why: { ko: "커밋은 윈도우를 닫지 않습니다.", en: "A commit does not close a window." }
-      - text: { ko: "윈도의 유예 기간을 지금보다 훨씬 길게 잡습니다.", en: "Make the grace period longer." }
+      - text: { ko: "윈도우의 유예 기간을 지금보다 훨씬 길게 잡습니다.", en: "Make the grace period much longer." }
         why: { ko: "그러면 윈도우가 더 늦게 닫힙니다.", en: "Then the window closes even later." }
-      - text: { ko: "캐시가 비워지도록 애플리케이션을 정상 종료합니다.", en: "Shut the application down cleanly." }
+      - text: { ko: "캐시가 비워지도록 애플리케이션을 정상 종료합니다.", en: "Shut the application down cleanly, to empty the cache." }
         why: { ko: "열린 윈도우는 상태로 남아 다음 실행에서 이어집니다.", en: "Open windows stay in the state for the next run." }
     source: https://kafka.apache.org/43/streams/developer-guide/dsl-api/

@@ -130,7 +130,7 @@ questions:
         ```
     choices:
       - text:
-          ko: "`null`도 담도록 타입을 `[\"string\", \"null\"]`로 바꿉니다."
+          ko: "타입을 `[\"string\", \"null\"]`로 바꿉니다."
           en: "Change the type to `[\"string\", \"null\"]`."
         correct: true
         why:
@@ -142,9 +142,9 @@ questions:
         why:
           ko: "기본값은 필드의 타입에 맞아야 하고, 타입을 넓혀 주지 않습니다."
           en: "A default must fit the field's type. It does not extend it."
-      - text: { ko: "`\"required\": false`를 추가합니다.", en: "Add `\"required\": false` to the field." }
+      - text: { ko: "필드에 `\"required\": false`를 추가합니다.", en: "Add `\"required\": false` to the field." }
         why: { ko: "Avro는 이 속성에 아무 의미도 두지 않습니다.", en: "That attribute means nothing to Avro." }
-      - text: { ko: "필드에서 `default`를 지웁니다.", en: "Remove `default`, and keep `string`." }
+      - text: { ko: "`default`를 지우고 `string`은 둡니다.", en: "Remove `default`, and keep `string`." }
         why:
           ko: "기본값이 없어도 `string`은 문자열만 받습니다."
           en: "Without a default, a `string` still takes only strings."

@@ -135,7 +135,7 @@ questions:
       ko: "호환성 수준이 `BACKWARD`인 서브젝트에 새 버전이 등록되었습니다. 변경 내용을 몰라도 안전한 배포 순서는 무엇인가요?"
       en: "A new version was registered under a subject with the level `BACKWARD`. Which order of deployment is safe, whatever the change was?"
     choices:
-      - text: { ko: "컨슈머를 먼저 모두 바꾼 뒤 프로듀서", en: "All consumers, then the producers" }
+      - text: { ko: "컨슈머를 모두 바꾼 뒤 프로듀서", en: "All consumers, then the producers" }
         correct: true
         why: { ko: "새 컨슈머는 예전 레코드와 새 레코드를 모두 읽습니다.", en: "New consumers read both old and new records." }
       - text: { ko: "프로듀서를 모두 바꾼 뒤 컨슈머", en: "All producers, then the consumers" }

@@ -20,7 +20,7 @@ questions:
       en: "You enable TLS on the brokers with certificates signed by the company's CA. Client certificates are not required. What do you give the application teams?"
     choices:
       - text:
-          ko: "인증 기관(CA)의 인증서"
+          ko: "CA의 인증서"
           en: "The CA's certificate"
         correct: true
         why:

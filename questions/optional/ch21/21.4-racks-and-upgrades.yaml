@@ -118,7 +118,7 @@ questions:
           en: "Followers still fetch from the leader."
       - text:
           ko: "컨트롤러가 보내는 메타데이터"
-          en: "What controllers send"
+          en: "Metadata that controllers send"
         why:
           ko: "메타데이터 로그와는 무관한 설정입니다."
           en: "The setting has no bearing on the metadata log."

@@ -146,7 +146,7 @@ questions:
     level: apply
     objective: topologies
     ask:
-      ko: "윈도가 닫힐 때만 결과를 내보내는 토폴로지를 `TopologyTestDriver`로 테스트합니다. 레코드를 넣었는데 출력이 비어 있습니다. 어떻게 해야 결과가 나오나요?"
+      ko: "윈도우가 닫힐 때만 결과를 내보내는 토폴로지를 `TopologyTestDriver`로 테스트합니다. 레코드를 넣었는데 출력이 비어 있습니다. 어떻게 해야 결과가 나오나요?"
       en: "With `TopologyTestDriver`, you test a topology that emits a result only when its window closes. You have piped in records, but the output is empty. What produces the result?"
     choices:
       - text:
@@ -154,10 +154,10 @@ questions:
           en: "Piping in a record with a late enough timestamp"
         correct: true
         why:
-          ko: "윈도는 스트림 시간으로 닫히고, 스트림 시간은 레코드가 움직입니다."
+          ko: "윈도우는 스트림 시간으로 닫히고, 스트림 시간은 레코드가 움직입니다."
           en: "Windows close by stream time, which only records advance."
       - text:
-          ko: "윈도 길이만큼 `Thread.sleep()`을 호출한다."
+          ko: "윈도우 길이만큼 `Thread.sleep()`을 호출한다."
           en: "Calling `Thread.sleep()` for the length of the window"
         why:
           ko: "드라이버는 실제 시계를 보지 않습니다."

@@ -6,6 +6,15 @@ public sealed partial class CourseTests
 {
     private static readonly string outline = File.ReadAllText(Path.Combine(Repository.Root, "tests/KafkaQuiz.Content.Tests/Course/outline.md"));
 
+    // The glossary cannot avoid a word with which the term itself begins.
+    [Fact]
+    public void The_course_spells_window_in_one_way() => Assert.DoesNotContain(
+        from folder in (string[])["questions", "labs"]
+        from pattern in (string[])["*.yaml", "*.md"]
+        from file in Directory.EnumerateFiles(Path.Combine(Repository.Root, folder), pattern, SearchOption.AllDirectories)
+        select file,
+        file => File.ReadAllText(file).Replace("윈도우", "", StringComparison.Ordinal).Contains("윈도", StringComparison.Ordinal));
+
     [Fact]
     public void Chapters_are_those_of_the_course_to_the_letter() =>
         Assert.Equal(

@@ -1461,8 +1461,8 @@ own-incident/group:
   ko: 컨슈머 그룹의 ID입니다.
   en: The id of the consumer group.
 own-incident/ticket:
-  ko: 학습자가 처음에 읽는 신고나 알림입니다(Markdown).
-  en: The report or the alert that learners read first, in Markdown.
+  ko: 학습자가 처음에 읽는 신고나 알림입니다. 입력한 그대로 표시됩니다.
+  en: The report or the alert that learners read first, as plain text.
 own-incident/postmortem:
   ko: 해설에서만 보여 주는 글입니다(Markdown).
   en: What only the review shows, in Markdown.

@@ -127,7 +127,7 @@ public sealed class OwnIncidentTests
 
         Assert.Equal(draft, IncidentDraft.Parse(draft.ToYaml()));
         Assert.Equal(text, lab.Definition.Title.En);
-        Assert.StartsWith("> " + text.Replace("\n", "\n> ", StringComparison.Ordinal), lab.Page.En, StringComparison.Ordinal);
+        Assert.StartsWith(TicketText.Quote(text), lab.Page.En, StringComparison.Ordinal);
         Assert.StartsWith("SECRET " + text, lab.Incident!.Cause.Review.Happened.Ko, StringComparison.Ordinal);
         Assert.DoesNotContain("SECRET", lab.Page.Ko + lab.Page.En, StringComparison.Ordinal);
     }

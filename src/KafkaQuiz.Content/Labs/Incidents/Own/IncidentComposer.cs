@@ -43,7 +43,7 @@ internal sealed class IncidentComposer(IncidentDraft draft, IncidentScenario sce
             ("service", service),
             ("causes", List(_causes.Select(ComposeCause))));
 
-        var ticket = Escape(draft.Ticket).Select(text => "> " + text.Replace("\n", "\n> ", StringComparison.Ordinal));
+        var ticket = Escape(draft.Ticket).Select(TicketText.Quote);
         var page = Join(ticket, ServiceDescription.Write(new IncidentScenario(incident)));
         return LabReader.ReadArchived(CanonicalJson.Write(incident), page);
     }

@@ -47,7 +47,7 @@ public sealed record IncidentDraft
 
     public string Group { get; init; } = "";
 
-    /// <summary>Markdown that learners read at the start.</summary>
+    /// <summary>Plain text that learners read at the start.</summary>
     public LocalizedText Ticket { get; init; } = noText;
 
     /// <summary>Markdown that only the review shows.</summary>

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Exchange.Importing;
+using KafkaQuiz.Exchange.Notes;
 
 namespace KafkaQuiz.Exchange;
 
@@ -63,7 +64,7 @@ public static partial class BankArchive
         var index = ReadIndex(entries[IndexFile]);
         var notes = ReadTexts(index.Notes, entries, NotePath, OwnNoteText.MaxLength);
         var labs = ReadTexts(index.Labs, entries, LabPath, MaxLabLength);
-        var images = notes.SelectMany(note => OwnNoteText.Parse(note.Text).ListTargets(NotePartKind.Picture)).Distinct()
+        var images = notes.SelectMany(note => OwnNoteReader.Read(note.Text).ListTargets(NotePartKind.Picture)).Distinct()
             .Select(hash => QuestionImage.FromBytes(entries.GetValueOrDefault(QuestionImage.PathPrefix + hash) ?? []))
             .OfType<QuestionImage>()
             .DistinctBy(image => image.Hash);

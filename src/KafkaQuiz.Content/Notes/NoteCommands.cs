@@ -54,7 +54,14 @@ public static partial class NoteCommands
     /// <summary>The text without its runnable examples and its setup.</summary>
     internal static string Prose(string markdown) => RunBlock().Replace(WithoutSetup(markdown), "");
 
-    internal static string WithoutSetup(string markdown) => SetupBlock().Replace(markdown, "");
+    public static string WithoutSetup(string markdown) => SetupBlock().Replace(markdown, "");
+
+    /// <summary>The setup of an instructor's note, and its blocks that were meant to run but would only be shown.</summary>
+    public static (NoteSetup Setup, IReadOnlyList<NoteProblem> Problems) ReadOwnSetup(string text)
+    {
+        var faults = new FaultList("note");
+        return (ReadSetup(text, faults), [.. faults.All.Select(fault => new NoteProblem(fault.Place.Line, fault.Message))]);
+    }
 
     /// <summary>Reads the setup, and reports blocks that were meant to run but would only be shown.</summary>
     internal static NoteSetup ReadSetup(string text, FaultList faults)

@@ -21,25 +21,20 @@ public sealed record OwnNoteText(IReadOnlyList<NotePart> Parts, NoteSetup Setup,
     /// <summary>The examples that a reader can run, in order.</summary>
     public IReadOnlyList<NoteCommand> Commands => [.. Parts.Select(part => part.Command).OfType<NoteCommand>()];
 
-    /// <summary>Reads a note. Bad input never throws, and a text that is too long has no parts.</summary>
-    public static OwnNoteText Parse(string markdown) => OwnNoteReader.Read(markdown);
+    /// <summary>Its source as readers may have it: without front matter, comments and hidden elements.</summary>
+    public string Markdown { get; init; } = "";
 
-    /// <summary>The <c># Title</c> with which a pasted page begins, as plain text, or else that of its front matter; null for none.</summary>
-    public static string? FindTitle(string markdown)
-    {
-        string text = markdown.ReplaceLineEndings("\n");
-        string firstLine = WikiSyntax.WithoutFrontMatter(text).TrimStart().Split('\n', 2)[0];
-        return firstLine.StartsWith("# ", StringComparison.Ordinal) ? ToPlainText(firstLine[2..]) : WikiSyntax.FindFrontMatterTitle(text);
-    }
+    /// <summary>Its links to addresses of this site, which may just as well be those of the wiki that it came from.</summary>
+    public IReadOnlyList<NoteSiteLink> SiteLinks { get; init; } = [];
+
+    /// <summary>The anchor of the heading that <see cref="WithoutTitle"/> has left out, to which links may lead.</summary>
+    public string? TitleAnchor { get; init; }
 
     /// <summary>The note without a first heading that only repeats its title, which its page shows already.</summary>
-    public OwnNoteText WithoutTitle(string title)
-    {
-        var shown = Parts.SkipWhile(part => part.Kind == NotePartKind.Markdown && string.IsNullOrWhiteSpace(part.Text)).ToList();
-        bool repeatsTitle = shown is [{ Kind: NotePartKind.Heading } first, ..]
-            && ToPlainText(first.Text).Equals(ToPlainText(title), StringComparison.OrdinalIgnoreCase);
-        return repeatsTitle ? this with { Parts = shown[1..] } : this;
-    }
+    public OwnNoteText WithoutTitle(string title) =>
+        Parts is [{ Title: { } first }, ..] && ToPlainText(first).Equals(ToPlainText(title), StringComparison.OrdinalIgnoreCase)
+            ? this with { Parts = [.. Parts.Skip(1)], TitleAnchor = Parts[0].Target }
+            : this;
 
     /// <summary>The hashes of its pictures, the names of its questions or the ids of its labs, each once.</summary>
     public IReadOnlyList<string> ListTargets(NotePartKind kind) =>
@@ -57,7 +52,10 @@ public sealed record OwnNoteText(IReadOnlyList<NotePart> Parts, NoteSetup Setup,
 /// <summary>What a part of an own note is.</summary>
 public enum NotePartKind
 {
-    /// <summary>Running text, with lower headings, code and figures.</summary>
+    /// <summary>Running text, with lower headings, tables and code. It is not sanitized yet.</summary>
+    Html,
+
+    /// <summary>Figures, and examples in several programming languages.</summary>
     Markdown,
 
     /// <summary>A heading of the first or second level.</summary>
@@ -78,14 +76,25 @@ public enum NotePartKind
 
 /// <summary>A part of an own note.</summary>
 /// <param name="Kind">What it is.</param>
-/// <param name="Text">The Markdown, the heading or the picture's description; otherwise empty.</param>
+/// <param name="Text">The Markdown, the HTML of text or of a heading, or the picture's description; otherwise empty.</param>
 /// <param name="Target">The heading's anchor, the picture's hash, the question's name or the lab's id; otherwise empty.</param>
-/// <param name="Line">From 1. For text and examples, the line at which they end at the latest.</param>
+/// <param name="Line">From 1, for an example, a picture, a question or a lab.</param>
 public sealed record NotePart(NotePartKind Kind, string Text, string Target, int Line)
 {
     /// <summary>Null unless it is an example.</summary>
     public NoteCommand? Command { get; init; }
+
+    /// <summary>A heading as plain text; null for other parts.</summary>
+    public string? Title { get; init; }
+
+    /// <summary>Whether it is a heading of the first level.</summary>
+    public bool IsTopHeading { get; init; }
 }
+
+/// <summary>A link of a note whose address begins with a slash.</summary>
+/// <param name="Line">From 1.</param>
+/// <param name="Address">As it is written.</param>
+public sealed record NoteSiteLink(int Line, string Address);
 
 /// <summary>Something for the author to correct.</summary>
 /// <param name="Line">From 1; 0 for the whole note.</param>

@@ -67,9 +67,7 @@ internal static partial class HtmlFragment
         return body;
     }
 
-    private static HashSet<string> Names(string names) => [.. names.Split(' ')];
-
-    private static string EscapeFalseTags(string html)
+    public static string EscapeFalseTags(string html)
     {
         if (!html.Contains('<', StringComparison.Ordinal))
             return html;
@@ -88,6 +86,8 @@ internal static partial class HtmlFragment
             return isForeign || isComment || start.Groups["office"].Success || (isKnown && isComplete) ? "<" : "&lt;";
         });
     }
+
+    private static HashSet<string> Names(string names) => [.. names.Split(' ')];
 
     private static void CheckDepth(IElement element, int depth)
     {

@@ -1,6 +1,5 @@
 using System.Text.Encodings.Web;
 using System.Text.RegularExpressions;
-using Ganss.Xss;
 using KafkaQuiz.Content.Figures;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Exchange;
@@ -8,8 +7,6 @@ using KafkaQuiz.Web.Platform.Languages;
 using KafkaQuiz.Web.Platform.Markdown.Figures;
 using KafkaQuiz.Web.Platform.Markdown.Highlighting;
 using Markdig;
-using Markdig.Extensions.Tables;
-using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 using Microsoft.AspNetCore.Components;
@@ -26,9 +23,6 @@ public sealed partial class MarkdownHtml : IDisposable
     /// <summary>Characters of HTML that are kept at most: 32 Mi.</summary>
     private const long CacheSize = 32 * 1024 * 1024;
 
-    /// <summary>Letters of code in a line that a phone of 390 px holds.</summary>
-    private const int PhoneLine = 50;
-
     /// <summary>What a regular expression found, as a piece in which no line breaks.</summary>
     private const string Whole = "<span class=\"nowrap\">$0</span>";
 
@@ -36,12 +30,6 @@ public sealed partial class MarkdownHtml : IDisposable
 
     /// <summary>Takes no room and allows no break.</summary>
     private const string WordJoiner = "\u2060";
-
-    private const int HighestHeading = 3;
-    private const int LowestHeading = 5;
-
-
-    private static readonly HtmlSanitizer Sanitizer = CreateSanitizer();
 
     private readonly MemoryCache _cache = new(new MemoryCacheOptions { SizeLimit = CacheSize });
 
@@ -51,8 +39,14 @@ public sealed partial class MarkdownHtml : IDisposable
     /// <summary>The same without the paragraph round a text of one paragraph: for labels and cells.</summary>
     public MarkupString Inline(string markdown) => new(Unwrap(Render(markdown)));
 
-    /// <summary>The text of a heading. It is parsed as one, so that the number in "1. Naming" begins no list.</summary>
-    public MarkupString Heading(string markdown) => new(HeadingTag().Replace(Render("# " + markdown), ""));
+    /// <summary>A part of an instructor's note, which is HTML already and may hold whatever a wiki has exported.</summary>
+    public MarkupString Note(string html)
+    {
+        var key = (html, nameof(Note));
+        if (_cache.TryGetValue(key, out string? shown)) return new(shown!);
+        shown = Typeset(Sanitizers.ForNotes.Sanitize(html));
+        return new(_cache.Set(key, shown, new MemoryCacheEntryOptions { Size = html.Length + shown.Length }));
+    }
 
     /// <summary>Block HTML for what is written like a mail, such as an announcement: see <see cref="PostedText"/>.</summary>
     public MarkupString Post(string markdown) => new(Render(markdown, isPost: true));
@@ -111,27 +105,18 @@ public sealed partial class MarkdownHtml : IDisposable
 
     private static string ToHtml(MarkdownDocument document, MarkdownPipeline pipeline)
     {
-        // Pages have their own first and second headings: an author's `#` becomes the third, and those below it follow.
         var headings = document.Descendants<HeadingBlock>().ToList();
-        int down = headings.Count == 0 ? 0 : Math.Max(0, HighestHeading - headings.Min(heading => heading.Level));
-        foreach (var heading in headings) heading.Level = Math.Min(heading.Level + down, LowestHeading);
+        int highest = headings.Min(heading => (int?)heading.Level) ?? 0;
+        foreach (var heading in headings) heading.Level = Sanitizers.LowerHeading(heading.Level, highest);
         // Of a picture its description is shown: a page loads nothing from elsewhere, and files beside a text are not served.
         foreach (var image in document.Descendants<LinkInline>().Where(link => link.IsImage).ToList()) image.ReplaceBy(new EmphasisInline { DelimiterChar = '*', DelimiterCount = 1 }, copyChildren: true);
-        foreach (var code in document.Descendants<CodeBlock>().Where(HasColumns)) code.GetAttributes().AddClass(code.Lines.Lines.Take(code.Lines.Count).Any(line => line.Slice.Length > PhoneLine) ? "columns wide" : "columns");
-        // Markdig aligns a column by a style, which the sanitizer takes away and the site's policy would refuse: numbers (`---:`) have a class.
-        foreach (var table in document.Descendants<Table>())
-        {
-            foreach (var (cell, column) in table.OfType<TableRow>().SelectMany(row => row.OfType<TableCell>().Zip(table.ColumnDefinitions)))
-            {
-                if (column.Alignment == TableColumnAlign.Right) cell.GetAttributes().AddClass("number");
-            }
-        }
+        MarkdownLayout.Apply(document);
+        return Typeset(Sanitizers.ForMarkdown.Sanitize(document.ToHtml(pipeline)));
+    }
 
-        // "1 MB" stays on one line.
-        foreach (var text in document.Descendants<LiteralInline>().Where(text => Unit().IsMatch(text.Content.ToString())))
-            text.Content = new(Unit().Replace(text.Content.ToString(), "\u00A0"));
-        string html = Sanitizer.Sanitize(document.ToHtml(pipeline)).Trim();
-        html = CodeInText().Replace(html, code => WholeNames(WholeOptions(code.Value)));
+    private static string Typeset(string html)
+    {
+        html = CodeInText().Replace(html.Trim(), code => WholeNames(WholeOptions(code.Value)));
         html = BeforeParticle().Replace(html, WordJoiner);
         html = Cell().Replace(html, cell => CodeInText().Replace(cell.Value, code => NameJoint().Replace(code.Value, JointMayBreak)));
         html = CodeHighlighter.Apply(html);
@@ -139,12 +124,6 @@ public sealed partial class MarkdownHtml : IDisposable
         // Wide code scrolls sideways: the keyboard must reach it (WCAG 2.1.1).
         return html.Replace("<pre>", "<pre tabindex=\"0\">", StringComparison.Ordinal);
     }
-
-    [GeneratedRegex("</?h3>")]
-    private static partial Regex HeadingTag();
-
-    [GeneratedRegex(@"(?<=[0-9]) (?=([KMGT]i?B|[KMG]bps|ms)(?![A-Za-z]))")]
-    private static partial Regex Unit();
 
     /// <summary>What stands in a `code` of a sentence; not one with the blank of a cloze, whose mark must stay whole.</summary>
     [GeneratedRegex(@"(?<=(?<!<pre>)<code>)(?:[^<\[]|\[(?!\[)|</?span[^>]*>)+(?=</code>)")]
@@ -183,39 +162,9 @@ public sealed partial class MarkdownHtml : IDisposable
     [GeneratedRegex(@"(?<=\w)[._=,](?=\w)")]
     private static partial Regex NameJoint();
 
-    /// <summary>Long lines wrap, so that nobody scrolls to the end of an error message; but columns and the shape of a program would be lost.</summary>
-    private static bool HasColumns(CodeBlock code) =>
-        code is FencedCodeBlock { Info: "java" or "python" or "csharp" or "javascript" or "js" or "yaml" }
-        || code.Lines.Lines.Take(code.Lines.Count).Count(line => Gap().IsMatch(line.ToString())) > 1;
-
-    [GeneratedRegex(@"\S(\t|  )\s*\S")]
-    private static partial Regex Gap();
-
     private static string Unwrap(string html) =>
         html.StartsWith("<p>", StringComparison.Ordinal) && html.EndsWith("</p>", StringComparison.Ordinal)
         && html.IndexOf("<p>", 3, StringComparison.Ordinal) < 0
             ? html[3..^4]
             : html;
-
-    private static HtmlSanitizer CreateSanitizer()
-    {
-        var sanitizer = new HtmlSanitizer();
-        sanitizer.AllowedTags.Clear();
-        foreach (string tag in (string[])
-            ["p", "br", "em", "strong", "del", "sub", "sup", "code", "pre", "blockquote", "ul", "ol", "li", "a", "table", "thead", "tbody", "tr", "th", "td", "hr", "h3", "h4", "h5", "kbd"])
-            sanitizer.AllowedTags.Add(tag);
-        sanitizer.AllowedAttributes.Clear();
-        foreach (string attribute in (string[])["href", "start", "class"]) sanitizer.AllowedAttributes.Add(attribute);
-        sanitizer.AllowedClasses.Clear();
-        foreach (string name in (string[])["language-bash", "language-sh", "language-java", "language-python", "language-csharp",
-                "language-javascript", "language-js", "language-properties", "language-yaml", "language-json", "language-text",
-                "columns", "wide", "number"])
-            sanitizer.AllowedClasses.Add(name);
-        sanitizer.AllowedSchemes.Clear();
-        sanitizer.AllowedSchemes.Add("https");
-        sanitizer.AllowedSchemes.Add("http");
-        sanitizer.AllowedCssProperties.Clear();
-        sanitizer.AllowDataAttributes = false;
-        return sanitizer;
-    }
 }

@@ -3,6 +3,7 @@ using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Labs;
+using KafkaQuiz.Exchange.Notes;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Languages;
@@ -10,9 +11,9 @@ using KafkaQuiz.Web.Platform.Languages;
 namespace KafkaQuiz.Web.Features.Authoring.Notes;
 
 /// <summary>Finds what is wrong with a note: in its text, and with the pictures, questions and labs that it names.</summary>
-internal sealed class CheckNote(KafkaQuizDbContext database, ReadEmbeds embeds, CurrentCourse course)
+internal sealed class CheckNote(KafkaQuizDbContext database, ReadEmbeds embeds, CurrentCourse course, EndpointDataSource routes)
 {
-    private const int MaxProblems = 20;
+    private const int MaxErrors = 20;
 
     private static readonly LocalizedText NoPicture = new(
         "이 문제 은행에 없는 그림입니다. 그림을 다시 올려 주세요.", "This bank has no such picture. Upload it again.");
@@ -28,11 +29,16 @@ internal sealed class CheckNote(KafkaQuizDbContext database, ReadEmbeds embeds, 
     private static readonly LocalizedText ForeignLab = new(
         "삭제되었거나 나에게 공유되지 않은 실습입니다.", "This lab is deleted, or is not shared with you.");
 
-    public static string Describe(NoteProblem problem) => problem.Line == 0
-        ? problem.Message.Shown()
-        : T($"{problem.Line}번째 줄: ", $"Line {problem.Line}: ") + problem.Message.Shown();
+    public static string Describe(NoteProblem problem) => Describe([problem.Line], problem.Message);
 
-    /// <returns>The first problems, with errors before advice.</returns>
+    public static string Describe(IReadOnlyList<int> lines, LocalizedText message) => lines switch
+    {
+        [0] => message.Shown(),
+        [var line] => T($"{line}번째 줄: ", $"Line {line}: ") + message.Shown(),
+        _ => T($"{string.Join(", ", lines)}번째 줄: ", $"Lines {string.Join(", ", lines)}: ") + message.Shown(),
+    };
+
+    /// <returns>The first errors, and then all advice.</returns>
     public async Task<List<NoteProblem>> HandleAsync(OpenBank bank, OwnNoteText text, CancellationToken cancellationToken)
     {
         var hashes = text.ListTargets(NotePartKind.Picture).ToList();
@@ -44,8 +50,11 @@ internal sealed class CheckNote(KafkaQuizDbContext database, ReadEmbeds embeds, 
         var shown = await embeds.ListQuestionsAsync(bank.Key, text, cancellationToken);
         var labs = await database.LabsReadableBy(bank.UserId).Select(lab => lab.Id).ToListAsync(cancellationToken);
 
-        var problems = text.Problems.Concat(text.Parts.Select(Check).OfType<NoteProblem>());
-        return [.. problems.OrderBy(problem => (!problem.IsError, problem.Line)).Take(MaxProblems)];
+        var deadLinks = text.SiteLinks.Where(link => !IsOfSite(link.Address))
+            .Select(link => new NoteProblem(link.Line, NoteMessages.LinkNotFound, IsError: false));
+        var problems = text.Problems.Concat(text.Parts.Select(Check).OfType<NoteProblem>()).Concat(deadLinks)
+            .Distinct().OrderBy(problem => problem.Line).ToLookup(problem => problem.IsError);
+        return [.. problems[true].Take(MaxErrors), .. problems[false]];
 
         NoteProblem? Check(NotePart part) => part.Kind switch
         {
@@ -57,5 +66,12 @@ internal sealed class CheckNote(KafkaQuizDbContext database, ReadEmbeds embeds, 
             NotePartKind.Lab when course.Content.Lab(part.Target) is null => new(part.Line, NoLab),
             _ => null,
         };
+    }
+
+    /// <summary>Goes by the first segment, which tells this site's pages from a wiki's.</summary>
+    private bool IsOfSite(string address)
+    {
+        string first = address.Split('/', '?', '#')[1];
+        return routes.Endpoints.OfType<RouteEndpoint>().Any(route => route.RoutePattern.RawText?.TrimStart('/').Split('/')[0] == first);
     }
 }

@@ -3,6 +3,7 @@ using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Labs;
 using KafkaQuiz.Exchange;
+using KafkaQuiz.Exchange.Notes;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Authoring.OwnLabs;
 using KafkaQuiz.Web.Features.Course;
@@ -66,7 +67,7 @@ internal sealed class ExchangeNotes(
     }
 
     private static List<string> ListTargets(List<ArchivedText> notes, NotePartKind kind) =>
-        [.. notes.SelectMany(note => OwnNoteText.Parse(note.Text).ListTargets(kind)).Distinct()];
+        [.. notes.SelectMany(note => OwnNoteReader.Read(note.Text).ListTargets(kind)).Distinct()];
 
     private static string Relink(string line, Dictionary<string, string> newIds) =>
         line.StartsWith(OwnNoteText.LabMark, StringComparison.Ordinal)

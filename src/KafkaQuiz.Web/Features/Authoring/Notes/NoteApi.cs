@@ -1,7 +1,7 @@
 using System.Text.Json;
-using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Questions;
 using KafkaQuiz.Data.Banks;
+using KafkaQuiz.Exchange.Notes;
 using KafkaQuiz.Web.Features.Accounts;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Course.OwnNotes;
@@ -45,7 +45,7 @@ internal static class NoteApi
     /// <param name="Id">Pass it to the playground as <c>note</c> to run its examples.</param>
     /// <param name="Title">In the language that its author chose.</param>
     /// <param name="Section">The section of the course beside which it stands; empty for none.</param>
-    /// <param name="Text">Markdown.</param>
+    /// <param name="Text">Markdown, without its comments. It may contain HTML, so sanitize what you render.</param>
     /// <param name="Images">Where its pictures are: <c>figures/HASH</c> is this path, a slash and the hash.</param>
     /// <param name="Questions">Those that it shows now.</param>
     /// <param name="Labs">The ids of those of its labs that the caller can open.</param>
@@ -83,7 +83,7 @@ internal static class NoteApi
     private static async Task<BankNoteJson> DescribeAsync(
         OpenBank bank, BankNote note, CheckNote check, CancellationToken cancellationToken)
     {
-        var found = await check.HandleAsync(bank, OwnNoteText.Parse(note.Draft), cancellationToken);
+        var found = await check.HandleAsync(bank, OwnNoteReader.Read(note.Draft), cancellationToken);
         var problems = found.ConvertAll(problem => new NoteProblemJson(problem.Line, problem.Message.Shown(), problem.IsError));
         return new(note.Id, note.Title, note.Section, note.Draft, note.Revision, note.Published is not null, note.HasDraft, problems);
     }
@@ -124,7 +124,7 @@ internal static class NoteApi
         var labs = open.Embeds.Labs.Select(lab => lab.Id);
         bool? isRead = await readings.IsReadAsync(http.User.UserId(), entry.Id, cancellationToken);
         return TypedResults.Ok(new PublishedNoteJson(
-            entry.Id, entry.Title, entry.Section, open.Note.Markdown, open.Images, [.. questions], [.. labs], isRead));
+            entry.Id, entry.Title, entry.Section, open.Note.Text.Markdown, open.Images, [.. questions], [.. labs], isRead));
     }
 
     private static async Task<Results<Ok<OutcomeJson>, NotFound, ValidationProblem>> CheckAsync(

@@ -1,9 +1,11 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using System.Text;
 using KafkaQuiz.Content.Labs;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Exchange;
+using KafkaQuiz.Exchange.Notes;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Labs;
 
@@ -29,6 +31,10 @@ public sealed record NoteEditorState(OpenBank Bank, string Name, NoteBody Form, 
     public IReadOnlyList<LabDefinition> Labs { get; init; } = [];
 
     public string Address => ReadBankNotes.EditorAddress(Bank, Name);
+
+    /// <summary>The form sends this back to say which advice its author has been shown. It outlasts edits that only move lines.</summary>
+    public static string Summarize(IEnumerable<NoteProblem> problems) => Convert.ToHexString(SHA256.HashData(
+        Encoding.UTF8.GetBytes(string.Concat(problems.Where(problem => !problem.IsError).Select(problem => problem.Message.En)))));
 }
 
 /// <summary>The editor of a note. One form does everything without a script; the pressed button says what.</summary>
@@ -39,6 +45,9 @@ internal sealed class NoteEditorPages(
     private const int MaxBodyBytes = 16 * 1024 * 1024;
 
     private const int MaxOfferedQuestions = 300;
+
+    /// <summary>The note was to be published, but its author has yet to see what it leaves out.</summary>
+    private const string Held = "held";
 
     public static void Map(RouteGroupBuilder bank)
     {
@@ -57,7 +66,7 @@ internal sealed class NoteEditorPages(
 
     private static Task<IResult> ShowAsync(
         string bank, string name, string? saved, BankAccess access, NoteEditorPages pages, CancellationToken cancellationToken) =>
-        pages.RenderAsync(access.Opened(bank), name, null, [], saved is not null, cancellationToken);
+        pages.RenderAsync(access.Opened(bank), name, null, [], saved, cancellationToken);
 
     private static Task<IResult> PostAsync(
         string bank, string name, IFormCollection form, BankAccess access, NoteEditorPages pages, CancellationToken cancellationToken) =>
@@ -66,7 +75,7 @@ internal sealed class NoteEditorPages(
     private static async Task<IResult> DeleteAsync(
         string bank, string name, BankAccess access, SaveNote save, NoteEditorPages pages, CancellationToken cancellationToken) =>
         await save.DeleteAsync(access.Opened(bank), name, cancellationToken) is { Count: > 0 } errors
-            ? await pages.RenderAsync(access.Opened(bank), name, null, errors, isSaved: false, cancellationToken)
+            ? await pages.RenderAsync(access.Opened(bank), name, null, errors, saved: null, cancellationToken)
             : new SeeOther(access.Opened(bank).Address);
 
     private async Task<IResult> EditAsync(OpenBank bank, string name, IFormCollection form, CancellationToken cancellationToken)
@@ -75,10 +84,12 @@ internal sealed class NoteEditorPages(
         string text = await AppendChosenAsync(bank, form, errors, cancellationToken);
         int revision = int.TryParse(form["revision"], NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : 0;
         var typed = new NoteBody(form["title"], form["section"], text, revision, form["do"] == "publish");
-        if (errors.Count > 0) return await RenderAsync(bank, name, typed, errors, isSaved: false, cancellationToken);
+        if (errors.Count > 0) return await RenderAsync(bank, name, typed, errors, saved: null, cancellationToken);
 
-        var result = await save.HandleAsync(bank, name, typed, cancellationToken);
-        if (result.Status == SaveStatus.Saved) return new SeeOther(ReadBankNotes.EditorAddress(bank, name) + "?saved=1");
+        bool isHeld = typed.Publish == true && await HasUnseenAdviceAsync(bank, text, form["advice"], cancellationToken);
+        var result = await save.HandleAsync(bank, name, isHeld ? typed with { Publish = false } : typed, cancellationToken);
+        if (result.Status == SaveStatus.Saved)
+            return new SeeOther($"{ReadBankNotes.EditorAddress(bank, name)}?saved={(isHeld ? Held : "1")}");
 
         errors = result.Errors;
         if (result.Status == SaveStatus.Invalid && typed.Publish == true)
@@ -89,7 +100,13 @@ internal sealed class NoteEditorPages(
         }
 
         typed = typed with { Revision = result.Stored?.Revision ?? revision };
-        return await RenderAsync(bank, name, typed, errors, isSaved: false, cancellationToken, result.Status == SaveStatus.Conflict);
+        return await RenderAsync(bank, name, typed, errors, saved: null, cancellationToken, result.Status == SaveStatus.Conflict);
+    }
+
+    private async Task<bool> HasUnseenAdviceAsync(OpenBank bank, string text, string? seen, CancellationToken cancellationToken)
+    {
+        var problems = await check.HandleAsync(bank, OwnNoteReader.Read(text), cancellationToken);
+        return problems.Count > 0 && !problems.Exists(problem => problem.IsError) && NoteEditorState.Summarize(problems) != seen;
     }
 
     /// <summary>The text, with a line for the picture, the question and the lab that were chosen below it.</summary>
@@ -113,12 +130,12 @@ internal sealed class NoteEditorPages(
     }
 
     private async Task<IResult> RenderAsync(
-        OpenBank bank, string name, NoteBody? typed, FormErrors errors, bool isSaved, CancellationToken cancellationToken,
+        OpenBank bank, string name, NoteBody? typed, FormErrors errors, string? saved, CancellationToken cancellationToken,
         bool hasConflict = false)
     {
         var stored = await notes.FindAsync(bank, name, cancellationToken);
         var form = typed ?? new(stored?.Title, stored?.Section, stored?.Draft, stored?.Revision ?? 0, false);
-        var text = OwnNoteText.Parse(form.Text ?? "").WithoutTitle(string.IsNullOrEmpty(form.Title) ? stored?.Title ?? "" : form.Title);
+        var text = OwnNoteReader.Read(form.Text ?? "").WithoutTitle(string.IsNullOrEmpty(form.Title) ? stored?.Title ?? "" : form.Title);
         var state = new NoteEditorState(bank, name, form, text, await embeds.HandleAsync(bank.UserId, bank.Key, text, cancellationToken))
         {
             Stored = stored,
@@ -127,7 +144,8 @@ internal sealed class NoteEditorPages(
             Labs = await labs.ListAssignableAsync(bank.UserId, cancellationToken),
         };
         var page = NoteEditorPage.Render(
-            new() { State = state, Errors = errors, IsSaved = isSaved, HasConflict = hasConflict }).WithStatus(errors);
+            new() { State = state, Errors = errors, IsSaved = saved is not null, IsHeld = saved == Held, HasConflict = hasConflict })
+            .WithStatus(errors);
         if (hasConflict) page.StatusCode = StatusCodes.Status409Conflict;
         return page;
     }

@@ -2,6 +2,7 @@ using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Data.Banks;
 using KafkaQuiz.Data.Writing;
 using KafkaQuiz.Exchange;
+using KafkaQuiz.Exchange.Notes;
 using KafkaQuiz.Web.Features.Authoring.Banks;
 using KafkaQuiz.Web.Features.Course;
 using KafkaQuiz.Web.Platform.Api;
@@ -67,7 +68,7 @@ internal sealed class SaveNote(KafkaQuizDbContext database, CheckNote check, Cur
 
     private static string ReadTitle(string? typed, string text) => Remark.Read(typed).ReplaceLineEndings(" ") is { Length: > 0 } title
         ? title
-        : QuestionTexts.Shorten(Remark.Read(OwnNoteText.FindTitle(text)).ReplaceLineEndings(" "), BankNote.TitleMaxLength);
+        : QuestionTexts.Shorten(Remark.Read(OwnNoteReader.FindTitle(text)).ReplaceLineEndings(" "), BankNote.TitleMaxLength);
 
     private FormErrors CheckFields(string name, BankNote typed)
     {
@@ -79,14 +80,14 @@ internal sealed class SaveNote(KafkaQuizDbContext database, CheckNote check, Cur
         if (typed.Section.Length > 0 && course.Content.FindSection(typed.Section) is null)
             errors["section"] = T("코스에 없는 절입니다.", "The course has no such section.");
         if (typed.Draft.Length > MaxDraftLength)
-            errors["text"] = T("저장하지 않았습니다. ", "Nothing was saved. ") + CheckNote.Describe(OwnNoteText.Parse(typed.Draft).Problems[0]);
+            errors["text"] = T("저장하지 않았습니다. ", "Nothing was saved. ") + CheckNote.Describe(OwnNoteReader.Read(typed.Draft).Problems[0]);
         return errors;
     }
 
     private async Task<FormErrors> CheckTextAsync(OpenBank bank, string markdown, CancellationToken cancellationToken)
     {
         if (string.IsNullOrWhiteSpace(markdown)) return new("text", T("내용을 입력해 주세요.", "Enter the note's text."));
-        var errors = (await check.HandleAsync(bank, OwnNoteText.Parse(markdown), cancellationToken)).FindAll(problem => problem.IsError);
+        var errors = (await check.HandleAsync(bank, OwnNoteReader.Read(markdown), cancellationToken)).FindAll(problem => problem.IsError);
         return errors.Count == 0 ? [] : new FormErrors("text", string.Join('\n', errors.Select(CheckNote.Describe)));
     }
 

@@ -1,5 +1,6 @@
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Content.Questions.Own;
+using KafkaQuiz.Exchange.Notes;
 
 namespace KafkaQuiz.Web.Features.Course.OwnNotes;
 
@@ -10,15 +11,19 @@ namespace KafkaQuiz.Web.Features.Course.OwnNotes;
 /// <param name="Revision">Changes whenever the note does.</param>
 public sealed record NoteEntry(string Id, string Title, string Section, int Revision)
 {
+    public string Title { get; } = HiddenText.RemoveFromTitle(Title);
+
     public string Address => NoteAddress.FromId(Id);
 
     public string BankKey => OwnQuestion.GetBankKey(Id);
 }
 
 /// <summary>The same with its text.</summary>
-public sealed record PublishedNote(NoteEntry Entry, string Markdown)
+public sealed class PublishedNote(NoteEntry entry, string markdown)
 {
-    public OwnNoteText Text { get; } = OwnNoteText.Parse(Markdown).WithoutTitle(Entry.Title);
+    public NoteEntry Entry { get; } = entry;
+
+    public OwnNoteText Text { get; } = OwnNoteReader.Read(markdown).WithoutTitle(entry.Title);
 
     /// <summary>Its examples as the playground runs them; null if it has none.</summary>
     internal SectionNote? ToExamples()

@@ -29,7 +29,7 @@ internal sealed class NoteIndexes(MarkdownHtml markdown) : IDisposable
 
         var texts = await read();
         var index = course.CreateFor([.. texts.SelectMany(ListEntries)]);
-        int size = texts.Sum(note => note.Markdown.Length);
+        int size = texts.Sum(note => note.Text.Markdown.Length);
 
         // An entry that is larger than the cache would never be kept.
         var options = new MemoryCacheEntryOptions { Size = Math.Min(size, CacheSize / 2), AbsoluteExpirationRelativeToNow = MaxAge };
@@ -47,12 +47,13 @@ internal sealed class NoteIndexes(MarkdownHtml markdown) : IDisposable
         {
             if (part.Kind != NotePartKind.Heading)
             {
-                texts.Add(part.Command?.Code ?? ToText(markdown.Block(part.Text).Value));
+                var html = part.Kind == NotePartKind.Html ? markdown.Note(part.Text) : markdown.Block(part.Text);
+                texts.Add(part.Command?.Code ?? ToText(html.Value));
                 continue;
             }
 
             yield return CreateEntry();
-            (address, title) = ($"{note.Entry.Address}#{part.Target}", ToText(markdown.Heading(part.Text).Value));
+            (address, title) = ($"{note.Entry.Address}#{part.Target}", part.Title!);
             context = new($"{Context.Ko} · {note.Entry.Title}", $"{Context.En} · {note.Entry.Title}");
             texts.Clear();
         }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Text.Json;
 using KafkaQuiz.Content.Notes;
 using KafkaQuiz.Data.Accounts;
+using KafkaQuiz.Exchange.Notes;
 using KafkaQuiz.Web.Features.Authoring.Notes;
 using KafkaQuiz.Web.Tests.Features.Authoring.Banks;
 using KafkaQuiz.Web.Tests.Features.Classes;
@@ -190,9 +191,9 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
 
         var page = await Author.OpenAsync(Page);
         Assert.StartsWith("Runbook WARNING Never lower it.", Author.Text, StringComparison.Ordinal);
-        Assert.Equal("all (always)", page.QuerySelectorAll(".own-note td")[1].TextContent);
+        Assert.Equal("all\n(always)", page.QuerySelectorAll(".own-note td")[1].TextContent);
         Assert.Contains("☐ Name an owner ☑ Write <br>", Author.Text, StringComparison.Ordinal);
-        Assert.Equal(2, page.QuerySelectorAll(".own-note br").Length);
+        Assert.Equal(3, page.QuerySelectorAll(".own-note br").Length);
         Assert.Contains("[TOC]", page.QuerySelector(".own-note pre")!.TextContent, StringComparison.Ordinal);
         Assert.Equal(20, Assert.Single(saved.GetProperty("problems").EnumerateArray()).Number("line"));
     }
@@ -203,7 +204,7 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
     [InlineData("## Steps\nText", null)]
     [InlineData("---\nA rule, and a paragraph.\n---\n# Title", null)]
     public void Only_a_first_level_heading_at_the_top_or_front_matter_gives_a_title(string text, string? title) =>
-        Assert.Equal(title, OwnNoteText.FindTitle(text));
+        Assert.Equal(title, OwnNoteReader.FindTitle(text));
 
     [Fact]
     public async Task A_note_is_read_and_found_by_its_class_and_by_nobody_else()
@@ -247,7 +248,7 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
     }
 
     [Fact]
-    public async Task Text_stays_text_and_nothing_is_loaded_from_another_host()
+    public async Task Code_stays_text_and_nothing_runs_or_is_loaded_from_another_host()
     {
         var saved = await PublishAsync("""
             # <img src=x onerror=alert(1)>
@@ -263,9 +264,8 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
         var note = (await Author.OpenAsync(Page)).QuerySelector(".own-note")!;
 
         Assert.Empty(note.QuerySelectorAll("script, iframe, img, [href^='javascript'], [onerror]"));
-        Assert.Contains("<script>alert(1)</script>", note.TextContent, StringComparison.Ordinal);
         Assert.Contains("::question shown-as-code", note.TextContent, StringComparison.Ordinal);
-        Assert.Equal(4, saved.GetProperty("problems").EnumerateArray().Single().Number("line"));
+        Assert.Equal([1, 2, 2, 4], saved.GetProperty("problems").EnumerateArray().Select(problem => problem.Number("line")));
     }
 
     [Fact]

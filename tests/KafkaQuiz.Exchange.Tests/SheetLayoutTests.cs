@@ -15,6 +15,12 @@ public sealed class SheetLayoutTests
     [InlineData("Question,A,B,C,Answer\nQ,x,y,z,AC", "Q | several: *x / y / *z")]
     [InlineData("문제,보기,선택지1,선택지2,정답\nQ,ㄱ. 리더,ㄱ,없음,1", "Q\n\nㄱ. 리더 | *ㄱ / 없음")]
     [InlineData("Question,Answer\n\"Q\nA. x\nB. y\",B", "Q | x / *y")]
+    [InlineData("Wording of the question,Answer,\"Options, separated by |\"\nQ,B,x|y|z", "Q | x / *y / z")]
+    [InlineData("Question wording,List of options (separated by ;),The correct answer\nQ,x; y,y", "Q | x / *y")]
+    [InlineData("Enter your question here,A,B,Letter of the correct option\nQ,x,y,B", "Q | x / *y")]
+    [InlineData("Text of the question,Answer to the question\nQ,ISR", "Q | text: ISR")]
+    [InlineData("문제를 입력하세요,선택지(쉼표로 구분),정답을 입력하세요\nQ,\"x,y\",②", "Q | x / *y")]
+    [InlineData("Question,Options,Answer\nQ,x|y,y", "Q | x / *y")]
     [InlineData("유형,문제,정답\n단답형,Q,T", "Q | text: T")]
     [InlineData("유형,문제\n서술형,Q", "Q | essay: ")]
     [InlineData("\"Blooket\nImport Template\",,,,,\nQuestion #,Question Text,Answer 1,\"Answer 2\n(Optional)\","

@@ -205,4 +205,21 @@ public sealed class XmlImportTests
 
         Assert.Equal(4, question.Points);
     }
+
+    [Theory]
+    [InlineData("gapselect", "[[1]] [[3]]", "Blank 2, [[3]]: The drop-down for 'topic' needs 2 to 20 options, but has 1.")]
+    [InlineData("gapselect", "[[1]] [[7]]", "Blank 2, [[7]]: No answer earns full marks.")]
+    [InlineData("cloze", "{1:SA:=x} {1:MC:=y}", "Blank 2, {1:MC:=y}: The drop-down for 'y' needs 2 to 20 options, but has 1.")]
+    [InlineData("cloze", "{1:MC:x~y}", "Blank 1, {1:MC:x~y}: No answer earns full marks.")]
+    public void A_question_that_is_skipped_for_a_blank_names_it(string type, string text, string reason)
+    {
+        var report = Read($"""
+            <quiz><question type="{type}"><questiontext><text>Fill {text}</text></questiontext>
+            <selectoption><text>producer</text><group>1</group></selectoption>
+            <selectoption><text>consumer</text><group>1</group></selectoption>
+            <selectoption><text>topic</text><group>2</group></selectoption></question></quiz>
+            """);
+
+        Assert.Equal(reason, Assert.Single(report.Items).SkipReason!.En);
+    }
 }

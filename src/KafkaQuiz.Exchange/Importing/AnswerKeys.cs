@@ -33,6 +33,8 @@ internal sealed record WeightedNumber(string Expression, decimal Tolerance, deci
 /// <summary>Turns weighted answers, as all the formats have them, into the key of one of our kinds, and names what does not fit.</summary>
 internal static partial class AnswerKeys
 {
+    private const int MaxMenuOptions = 20;
+
     public static void SingleChoice(this QuestionBuilder builder, IReadOnlyList<WeightedAnswer> answers)
     {
         RequireOneRight(answers);
@@ -172,7 +174,15 @@ internal static partial class AnswerKeys
     public static string MenuBlank(this QuestionBuilder builder, IReadOnlyList<WeightedAnswer> answers)
     {
         var right = RequireOneRight(answers);
-        var options = answers.Select(answer => builder.Plain(answer.Text)).Distinct().Select(option => (JsonNode)option);
+        var options = answers.Select(answer => builder.Plain(answer.Text)).Distinct().Select(option => (JsonNode)option).ToList();
+        if (options.Count is < 2 or > MaxMenuOptions)
+        {
+            string key = QuestionBuilder.Shorten(builder.Plain(right.Text));
+            throw new ImportException(
+                $"정답이 '{key}'인 드롭다운의 항목이 {options.Count}개입니다. 2–{MaxMenuOptions}개가 되도록 고치세요.",
+                $"The drop-down for '{key}' needs 2 to {MaxMenuOptions} options, but has {options.Count}.");
+        }
+
         var blank = new JsonObject { ["choices"] = new JsonArray([.. options]), ["answer"] = builder.Plain(right.Text) };
         return AddBlank(builder, blank, answers);
     }

@@ -153,6 +153,21 @@ internal sealed class QuestionBuilder
         return Mark($"[[{name}]]");
     }
 
+    /// <summary>Reads the next blank, and names it in the reason if the question is skipped for it.</summary>
+    public string ReadBlank(string written, Func<string> read)
+    {
+        string name = $"{blanks.Count + 1}";
+        try
+        {
+            return read();
+        }
+        catch (ImportException skipped)
+        {
+            string shown = Shorten(written);
+            throw new ImportException($"{name}번째 빈칸 {shown}: {skipped.Reason.Ko}", $"Blank {name}, {shown}: {skipped.Reason.En}");
+        }
+    }
+
     public void Cloze(SourceText text)
     {
         Ask(text);

@@ -10,12 +10,12 @@ internal static partial class MoodleCloze
     public static void Build(QuestionBuilder builder, SourceText text)
     {
         var weights = new List<decimal>();
-        string marked = Field().Replace(text.Text, field =>
+        string marked = Field().Replace(text.Text, field => builder.ReadBlank(field.Value, () =>
         {
             weights.Add(field.Groups["weight"].Length > 0 ? QuestionBuilder.ParseNumber(field.Groups["weight"].Value) : 1);
             var answers = Separator().Split(field.Groups["answers"].Value).Where(part => part.Length > 0).Select(Answer).ToList();
             return Blank(builder, field.Groups["type"].Value, answers);
-        });
+        }));
         builder.Cloze(text with { Text = marked });
         builder.Points(weights.Sum().ToString(System.Globalization.CultureInfo.InvariantCulture));
         if (weights.Distinct().Count() > 1)

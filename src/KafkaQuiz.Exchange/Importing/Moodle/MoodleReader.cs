@@ -175,12 +175,12 @@ internal sealed partial class MoodleReader(XElement question, QuestionBuilder bu
     private void BuildGaps(SourceText text, string optionName)
     {
         var options = question.Children(optionName).ToList();
-        string marked = Gap().Replace(text.Text, gap =>
+        string marked = Gap().Replace(text.Text, gap => builder.ReadBlank(gap.Value, () =>
         {
             var right = options.ElementAtOrDefault(int.Parse(gap.Groups[1].Value, CultureInfo.InvariantCulture) - 1) ?? throw ImportException.NoKey();
             var group = options.Where(option => option.ChildText("group") == right.ChildText("group"));
             return builder.MenuBlank([.. group.Select(option => new WeightedAnswer(Text(option), option == right ? 100 : 0))]);
-        });
+        }));
         builder.Cloze(text with { Text = marked });
         if (!IsOn("shuffleanswers", otherwise: true))
             builder.LoseOptionOrder();

@@ -17,17 +17,24 @@ internal static partial class ColumnTitles
         (ColumnRole.Explanation, "해설 풀이 설명 OVERALLEXPLANATION EXPLANATION FEEDBACK"),
         (ColumnRole.Points, "배점 점수 POINTS POINT MARKS SCORE"),
         (ColumnRole.Source, "출처 SOURCE"),
-        (ColumnRole.Choices, "선택지 선지 보기 CHOICES OPTIONS"),
+        (ColumnRole.Choices, "선택지 선지 보기 CHOICES OPTIONS ANSWERCHOICES ANSWEROPTIONS"),
         (ColumnRole.Kind, "문제유형 문항유형 유형 QUESTIONTYPE TYPE KIND"),
     ];
 
     public static ColumnRole[] FindRoles(string[] titles)
     {
         string[] names = [.. titles.Select(Normalize)];
+        string[] gists = [.. titles.Select(FindGist)];
         ColumnRole[] roles = [.. names.Select(FindRepeatedRole)];
         foreach (var (role, known) in singleRoles)
         {
             int column = known.Split(' ').Select(name => Array.IndexOf(names, name)).FirstOrDefault(found => found >= 0, -1);
+
+            // A long title counts where no column has a short one, and no other says the same.
+            bool isOpen = column < 0 && !(role == ColumnRole.Choices && roles.Contains(ColumnRole.Choice));
+            var fitting = gists.Index().Where(gist => roles[gist.Index] == ColumnRole.Ignore && known.Split(' ').Contains(gist.Item));
+            if (isOpen && fitting.ToList() is [var onlyFitting])
+                column = onlyFitting.Index;
             if (column >= 0)
                 roles[column] = role;
         }
@@ -45,6 +52,15 @@ internal static partial class ColumnTitles
     /// <summary>The number of the choice that a column holds or gives feedback for; null if its header has none.</summary>
     public static int? FindNumber(string title) =>
         Numbered().Match(Normalize(title)) is { Success: true } found ? CellText.ParseLabel(found.Groups["label"].Value) : null;
+
+    /// <summary>The sign between the choices of one cell, as in "Options (separated by ;)"; null if the header names none.</summary>
+    public static char? FindSeparator(string title)
+    {
+        var found = Separator().Match(title);
+        if (found.Groups["comma"].Success)
+            return ',';
+        return found.Groups["semicolon"].Success ? ';' : found.Success ? '|' : null;
+    }
 
     /// <summary>Whether a column only numbers the rows or sets the timer of a game, so that nothing is lost with it.</summary>
     public static bool IsIrrelevant(string title) =>
@@ -79,6 +95,8 @@ internal static partial class ColumnTitles
         return isPassage ? ColumnRole.Passage : ColumnRole.Ignore;
     }
 
+    private static string FindGist(string title) => title.Length > MaxLength ? "" : Normalize(Padding().Replace(title, " "));
+
     // Parentheses hold a remark, as in 정답(1~4), unless they hold the number of a choice, as in 보기(1).
     private static string Normalize(string title)
     {
@@ -90,6 +108,20 @@ internal static partial class ColumnTitles
 
     [GeneratedRegex(@"\([^()]+\)|\s[-–]\s.*", RegexOptions.Singleline)]
     private static partial Regex Remark();
+
+    // What a long title adds to a short one: "Wording of the question", "Options, separated by |", "정답을 입력하세요".
+    [GeneratedRegex("""
+        \b(wording|text|body|content|statement|letter|list|full|quiz|possible|enter|write|please|here|your|the|of)\b
+        | \bnumber(?=[ ]of[ ]the[ ](correct|right)) | \b(to|for)[ ](the|this)[ ](correct[ ])?(question|answer)\b
+        | ([,\n\[] | \b(separated|shown|displayed)\b) .* | [을를]?[ ]?(입력|작성|적어).* | 본문 | 목록 | 텍스트
+        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.IgnoreCase | RegexOptions.Singleline)]
+    private static partial Regex Padding();
+
+    [GeneratedRegex("""
+        separated[ ](by|with)[ ](a[ ])?["']?((?<comma>,|comma)|(?<semicolon>;|semicolon)|\||pipe)
+        | ((?<comma>쉼표|comma)|(?<semicolon>;|세미콜론|semicolon)|\||pipe) ["']? ([ -]separated|[ ]?으?로[ ]구분)
+        """, RegexOptions.IgnorePatternWhitespace | RegexOptions.IgnoreCase)]
+    private static partial Regex Separator();
 
     // Without its dash, "Answer (1-4)" would be the 14th choice.
     [GeneratedRegex(@"\([0-9A①] ?[-–~.]{1,2} ?[0-9B-J②-⑩]\)|(?<=\s)[01A①][-–~][2-9B-J②-⑩]\z")]

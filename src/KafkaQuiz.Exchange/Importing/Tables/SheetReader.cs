@@ -121,6 +121,16 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
         }
     }
 
+    // Unless the header names it, a bar may be part of a command. It separates choices only if the answer names one of them.
+    private List<WrittenChoice> SplitChoices(string listed, string answer)
+    {
+        char? stated = ColumnTitles.FindSeparator(columns.Titles.ElementAtOrDefault(columns[ColumnRole.Choices]) ?? "");
+        string[] parts = listed.Split(stated ?? '|', StringSplitOptions.TrimEntries);
+        bool hasLabel = CellText.ParseLabels(answer).Length > 0 && CellText.ParseNumber(answer) is null;
+        bool isList = stated is not null || (!listed.Contains('\n') && (hasLabel || parts.Contains(answer)));
+        return isList ? [.. parts.Select((text, index) => new WrittenChoice(index + 1, text)).Where(choice => choice.Text.Length > 0)] : [];
+    }
+
     private WrittenQuestion ReadRow(SheetRow row)
     {
         string ask = row[columns[ColumnRole.Question]];
@@ -145,6 +155,8 @@ internal sealed partial class SheetReader(Sheet sheet, TableColumns columns, Imp
                 (listed, choices, found) = (list.Before, list.Choices, list);
             else if (namesChoice && ChoiceList.Find(CellText.UnifyCircled(ask)) is { IsBroken: false } inline)
                 (ask, choices, found) = (inline.Before, inline.Choices, inline);
+            else if (SplitChoices(listed, answer) is [_, _, ..] separated)
+                (listed, choices) = ("", separated);
         }
 
         // Beside other choices, 보기 is the box of statements that they refer to.

@@ -10,17 +10,20 @@ internal sealed partial class AnswerTable
 
     private readonly Dictionary<int, AnswerNotes> entries = [];
     private readonly Func<string, bool> isRepeatedStem;
+    private readonly Func<int, bool> isQuestion;
 
     // The list that is being read: its first line, its last entry, and what that entry's further lines go to.
     private (PastedLine Line, Prominence Prominence)? listStart;
     private int lastNumber;
     private AnswerNotes? open;
+    private bool hasAllKeys;
 
     /// <param name="lines">The heading and the rows, without empty lines.</param>
     /// <param name="isRepeatedStem">Whether a text is that of a question above.</param>
-    public AnswerTable(List<PastedLine> lines, Func<string, bool> isRepeatedStem)
+    /// <param name="isQuestion">Whether a number is that of a question above.</param>
+    public AnswerTable(List<PastedLine> lines, Func<string, bool> isRepeatedStem, Func<int, bool> isQuestion)
     {
-        this.isRepeatedStem = isRepeatedStem;
+        (this.isRepeatedStem, this.isQuestion) = (isRepeatedStem, isQuestion);
         (Start, End) = (lines[0].Position, lines[^1].Position);
         IsMarkdown = lines.Exists(line => line.IsHeading || line.Text.Contains("**", StringComparison.Ordinal));
         var heading = lines[0].Kind == LineKind.Answer ? lines[0] with { Kind = LineKind.Text, Text = lines[0].Value } : lines[0];
@@ -119,7 +122,7 @@ internal sealed partial class AnswerTable
             else if (isRowOfNumbers && below is not null && row.Kind != LineKind.Code)
                 index += ReadBelowNumbers(numbers, below, rows.ElementAtOrDefault(index + 2));
             else
-                ReadListRow(row, below, followsBlank: index > 0 && row.Position > rows[index - 1].Position + 1);
+                ReadListRow(row, rows.Skip(index + 1), followsBlank: index > 0 && row.Position > rows[index - 1].Position + 1);
             header = row.IsHeading ? null : header;
         }
     }
@@ -179,7 +182,7 @@ internal sealed partial class AnswerTable
         }
     }
 
-    private void ReadListRow(PastedLine row, PastedLine? below, bool followsBlank)
+    private void ReadListRow(PastedLine row, IEnumerable<PastedLine> rest, bool followsBlank)
     {
         if (row.Kind != LineKind.Code && open is not { Answers: [] } && ReadPairs(row.Text) is { Count: > 1 } pairs
             && (listStart is null || pairs[0].Number > lastNumber))
@@ -189,11 +192,23 @@ internal sealed partial class AnswerTable
         }
 
         var entry = ListEntry.Parse(row);
-        if (entry is not null && StartsEntry(entry, row, below))
+        if (entry is not null && StartsEntry(entry, row, rest.FirstOrDefault()))
         {
             listStart ??= (row, entry.Prominence);
-            foreach (var part in entry.Split())
-                StartEntry(part, row);
+
+            // A number within the line starts no entry if the list gets to it on a later line.
+            var later = rest.TakeWhile(other => other is not { Kind: LineKind.Explanation, Value: "" }).Select(ListEntry.Parse)
+                .FirstOrDefault(other => other?.Number > entry.Number || other?.Number == 1);
+            var parts = entry.Split(number => isQuestion(number) && !(later?.Number > entry.Number && later.Number <= number)).ToList();
+            parts.ForEach(part => StartEntry(part, row));
+
+            // Below a line of several keys, "해설" is the heading of another list.
+            if (parts.Count > 1 && rest.FirstOrDefault() is { Kind: LineKind.Explanation, Value: "" })
+            {
+                EndList();
+                hasAllKeys = true;
+            }
+
             return;
         }
 
@@ -238,7 +253,7 @@ internal sealed partial class AnswerTable
         var line = row with { Value = isRepeatedStem(entry.Value) ? "" : entry.Value };
 
         // A list of explanations may follow the keys.
-        if (open.Answers is [var first, ..] && ChoiceKey.StartsWithLabel(first.FirstLine) && !entry.HasLabel)
+        if (open.Answers is [var first, ..] && (hasAllKeys || ChoiceKey.StartsWithLabel(first.FirstLine)) && !entry.HasLabel)
             open.TryAdd(line with { Kind = LineKind.Explanation });
         else
             open.AddAnswer(line, hasKeyword: false);

@@ -54,7 +54,7 @@ internal sealed partial class AnswerTableFinder
             }
 
             int end = FindEnd(index);
-            tables.Add(new(lines[index..end], IsRepeatedStem));
+            tables.Add(new(lines[index..end], IsRepeatedStem, numbers.Contains));
             numbers.Clear();
             stems.Clear();
             answerLines = 0;
@@ -83,7 +83,11 @@ internal sealed partial class AnswerTableFinder
     {
         var line = lines[index];
         if (line is { Kind: LineKind.Answer, Value.Length: > 0 })
-            return AnswerTable.ReadPairs(line.Value) is [var first, var second, ..] && second.Number == first.Number + 1;
+        {
+            return (AnswerTable.ReadPairs(line.Value) is [var first, var second, ..] && second.Number == first.Number + 1)
+                || AnswersSeveral(ListEntry.Parse(line with { Kind = LineKind.Text, Text = line.Value }));
+        }
+
         if (line.Kind is not (LineKind.Answer or LineKind.Code) && AnswerTable.IsHeader(line.Text, TextAt(index + 1)))
             return true;
         if (line.Kind != LineKind.Code && numbers.Count > 1 && AnswerTable.IsGrid(line.Text, TextAt(index + 1)))
@@ -98,6 +102,12 @@ internal sealed partial class AnswerTableFinder
             return true;
         return (line.Kind == LineKind.Answer && TextAt(next) == "1" && TextAt(next + 1).Length == 1) || StartsList(index, next);
     }
+
+    // "1. leader 2. follower" may as well answer the parts of one question, so it needs a label or as many questions.
+    private bool AnswersSeveral(ListEntry? entry) =>
+        answerLines == 0 && numbers.Count > 1 && entry?.Number == numbers.Min()
+        && entry.Split(numbers.Contains).ToList() is [_, _, ..] parts
+        && (parts.Exists(part => part.HasLabel) || (hasOneAnswerLine && parts.Count == stems.Count));
 
     // A heading in other words than "Answers" counts only below several questions that have no answers of their own.
     private bool MayBeHeading(int index)
@@ -119,7 +129,7 @@ internal sealed partial class AnswerTableFinder
             return false;
         if (entry.Prominence < Prominence.Heading && RepeatsChoice(heading, index) && !HasNextEntry(index, entry))
             return false;
-        if (entry.HasLabel)
+        if (entry.HasLabel || AnswersSeveral(entry))
             return true;
 
         var below = lines.ElementAtOrDefault(index + 1);
@@ -155,7 +165,7 @@ internal sealed partial class AnswerTableFinder
             if (StartsQuestion(index, lastEntry))
                 return index;
             if (ListEntry.Parse(lines[index]) is { } entry && (entry.HasLabel || entry.Prominence > Prominence.Plain))
-                lastEntry = entry.Split().Last().Number;
+                lastEntry = entry.Split(_ => false).Last().Number;
         }
 
         return lines.Count;

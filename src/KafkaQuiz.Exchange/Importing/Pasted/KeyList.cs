@@ -43,7 +43,7 @@ internal static partial class KeyList
     public static IReadOnlyDictionary<int, AnswerNotes> ReadTable(string text)
     {
         var lines = PastedLine.ReadAll("정답\n" + text).FindAll(line => line.Kind != LineKind.Blank);
-        return new AnswerTable(lines, isRepeatedStem: _ => false).Entries;
+        return new AnswerTable(lines, isRepeatedStem: _ => false, isQuestion: _ => true).Entries;
     }
 
     private static Dictionary<PastedQuestion, GivenKey> MatchInOrder(string text, List<PastedQuestion> questions)

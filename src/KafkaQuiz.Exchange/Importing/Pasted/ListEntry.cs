@@ -19,6 +19,9 @@ internal sealed partial record ListEntry(int Number, string Value, Prominence Pr
 {
     public bool HasLabel => ChoiceKey.StartsWithLabel(Value);
 
+    /// <summary>The sign after the number, such as "." or "번"; empty for none.</summary>
+    private string Sign { get; init; } = "";
+
     /// <summary>Null if the line does not begin with a number.</summary>
     public static ListEntry? Parse(PastedLine? line)
     {
@@ -32,18 +35,27 @@ internal sealed partial record ListEntry(int Number, string Value, Prominence Pr
         bool standsOut = start.Groups["named"].Success || line.Text.AsSpan().TrimStart(" -").StartsWith("**", StringComparison.Ordinal);
         var prominence = line.IsHeading ? Prominence.Heading : standsOut ? Prominence.BoldOrNamed : Prominence.Plain;
         int number = int.Parse(start.Groups["number"].Value, CultureInfo.InvariantCulture);
-        return new(number, text[start.Length..].Trim(' ', '\t', '|'), prominence);
+        string sign = FurtherEntry().Match(" " + text[start.Groups["number"].Index..]).Groups["sign"].Value;
+        return new(number, text[start.Length..].Trim(' ', '\t', '|'), prominence) { Sign = sign };
     }
 
-    /// <summary>Splits a line with several entries that repeat their choices: "1. B) leader 2. C) zstd".</summary>
-    public IEnumerable<ListEntry> Split()
+    /// <summary>Splits a line with several entries: "1. B) leader 2. C) zstd", "1. ② 2. ISR 3. ①".</summary>
+    /// <param name="awaitsAnswer">Whether a number may be that of a further entry even if no label follows it.</param>
+    public IEnumerable<ListEntry> Split(Func<int, bool> awaitsAnswer)
     {
         var (number, start) = (Number, 0);
-        foreach (Match next in FurtherEntry().Matches(HasLabel ? Value : ""))
+        foreach (Match next in FurtherEntry().Matches(Value))
         {
-            if (int.Parse(next.Groups["number"].Value, CultureInfo.InvariantCulture) != number + 1)
+            int found = int.Parse(next.Groups["number"].Value, CultureInfo.InvariantCulture);
+            string sign = next.Groups["sign"].Value;
+
+            // An answer may have steps, which count from 1 again.
+            if (found == 1 && sign == Sign && sign.Length > 0 && !HasLabel)
+                break;
+            bool hasLabels = HasLabel && sign is "." or ")" && next.Groups["label"].Success;
+            if (found != number + 1 || next.Index <= start || !(hasLabels || (sign == Sign && awaitsAnswer(found))))
                 continue;
-            yield return this with { Number = number++, Value = Value[start..next.Index].TrimEnd(' ', ',') };
+            yield return this with { Number = number++, Value = Value[start..next.Index].TrimEnd(' ', '\t', ',', ';', '/', '|') };
             start = next.Index + next.Length;
         }
 
@@ -58,6 +70,9 @@ internal sealed partial record ListEntry(int Number, string Value, Prominence Pr
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.IgnoreCase)]
     private static partial Regex Start();
 
-    [GeneratedRegex(@"\s(?<number>[0-9]{1,5})[.)] ?(?=[①-⑩]|\(?[A-Ja-j][.)] )")]
+    [GeneratedRegex("""
+        (?<=[\s,;]) [(Q]? (?<number>[0-9]{1,5}) (?!\.[0-9]) (?> (?<sign>번[.):]?|[.):-]) | (?=[\s①-⑩]) ) (?>\s*)
+        (?=(?<label>[①-⑩]|\(?[A-Ja-j][.)][ ])|\S)
+        """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex FurtherEntry();
 }

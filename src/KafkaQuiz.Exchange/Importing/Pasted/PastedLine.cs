@@ -156,6 +156,11 @@ internal sealed partial record PastedLine(int Position, string Text, LineKind Ki
             LineKind[] kinds = [LineKind.Answer, LineKind.Explanation, LineKind.Points];
             string value = BreakAfterLabel().Replace(Rest(text, keyword), "${label} - ");
 
+            // The italics of "*Answer: B*" end after the answer.
+            if (keyword.ValueSpan.TrimStart().StartsWith('*') && keyword.ValueSpan.Count('*') % 2 == 1 && value is [.., not '*', '*']
+                && !keyword.ValueSpan.TrimStart().StartsWith("* "))
+                value = value[..^1].TrimEnd();
+
             // The summary of a fold and its content may share a line.
             if (Keyword().Match(value) is { Success: true } inner && inner.Groups["Answer"].Success && Rest(value, inner).Length > 0)
                 return line with { Kind = LineKind.Answer, Value = Rest(value, inner) };

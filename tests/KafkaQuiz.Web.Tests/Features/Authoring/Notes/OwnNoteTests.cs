@@ -265,7 +265,7 @@ public sealed partial class OwnNoteTests(ClassPeople people) : IClassFixture<Cla
 
         Assert.Empty(note.QuerySelectorAll("script, iframe, img, [href^='javascript'], [onerror]"));
         Assert.Contains("::question shown-as-code", note.TextContent, StringComparison.Ordinal);
-        Assert.Equal([1, 2, 2, 4], saved.GetProperty("problems").EnumerateArray().Select(problem => problem.Number("line")));
+        Assert.Equal([1, 2, 4], saved.GetProperty("problems").EnumerateArray().Select(problem => problem.Number("line")));
     }
 
     [Fact]

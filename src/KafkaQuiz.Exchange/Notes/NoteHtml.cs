@@ -59,6 +59,13 @@ internal static partial class NoteHtml
                 : inline is CodeInline { Content: ['*', '*', var first, ..] } && char.IsLetter(first);
             if (isStray) source.Warn(source.GetLine(inline.Line), NoteMessages.ShownAsTyped);
         }
+
+        // Some wikis read Markdown within HTML, which Markdig does not.
+        foreach (var block in document.Descendants<HtmlBlock>().Where(block => block.Type != HtmlBlockType.ScriptPreOrStyle))
+        {
+            foreach (var (index, line) in block.Lines.ToString().Split('\n').Index())
+                if (StrayMark().IsMatch(line)) source.Warn(source.GetLine(block.Line + index), NoteMessages.ShownAsTyped);
+        }
     }
 
     private static string Mark(int line) => string.Create(CultureInfo.InvariantCulture, $"<!--{line}-->");

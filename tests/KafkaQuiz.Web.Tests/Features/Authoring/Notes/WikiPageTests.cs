@@ -99,6 +99,7 @@ public sealed class WikiPageTests
     [InlineData("Install [[= product =]]", "as typed")]
     [InlineData("```shell$ ls -l\n```", "next line")]
     [InlineData("<Tabs>a</Tabs>", "as typed")]
+    [InlineData("<table><tr><td>[Runbook](https://example.org/runbook)</td></tr></table>", "as typed")]
     public void What_is_not_shown_is_listed_with_the_line_that_its_author_sees(string text, string advice)
     {
         string page = "---\ntags: kafka\n---\n<!-- two\nlines -->\n\n" + text;

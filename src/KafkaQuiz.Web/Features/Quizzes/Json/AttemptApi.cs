@@ -103,13 +103,14 @@ internal static class AttemptApi
     }
 
     internal static async Task<Results<Created<AttemptJson>, ProblemHttpResult>> BegunAsync(
-        StartAttempt.Result started, Guid learner, AttemptReader reader, CancellationToken cancellationToken) => started switch
-    {
-        // Only an attempt that was there before is read.
-        StartAttempt.Started(var id, var run) =>
-            TypedResults.Created($"/api/v1/attempts/{id}", AttemptJson.Of(run ?? (await reader.FindAsync(learner, id, cancellationToken))!)),
-        StartAttempt.Refused refused => Problem(422, refused.Why),
-    };
+        StartAttempt.Result started, Guid learner, AttemptReader reader, CancellationToken cancellationToken) =>
+        started switch
+        {
+            // Only an attempt that was there before is read.
+            StartAttempt.Started(var id, var run) => TypedResults.Created(
+                $"/api/v1/attempts/{id}", AttemptJson.Of(run ?? (await reader.FindAsync(learner, id, cancellationToken))!)),
+            StartAttempt.Refused refused => Problem(422, refused.Why),
+        };
 
     private static async Task<Results<Ok<AttemptJson>, ProblemHttpResult>> GetAsync(
         HttpContext http, Guid id, bool? hold, SubmitAttempt submit, ReadGains gains, CancellationToken cancellationToken)

@@ -120,15 +120,18 @@ public sealed class LabWatchTests(TestSite site) : IClassFixture<TestSite>
         // The first look stores a verdict and changes the session, which the second one reads again before it renews the duty.
         await AwaitRenewalAsync(own, work.Session);
         await AwaitRenewalAsync(own, work.Session);
+        int atFirst = await CountEvaluationsAsync();
         commands.Session = work.Session;
         await AwaitRenewalAsync(own, work.Session);
         await AwaitRenewalAsync(own, work.Session);
 
         Assert.Equal(0, commands.Count);
-        var stored = await own.DatabaseAsync(
-            database => database.Set<LabEvaluation>().CountAsync(row => row.SessionId == work.Session, Cancel));
-        Assert.Equal(1, stored);
+        Assert.NotEqual(0, atFirst);
+        Assert.Equal(atFirst, await CountEvaluationsAsync());
         Assert.Equal(1, commands.Count);
+
+        Task<int> CountEvaluationsAsync() =>
+            own.DatabaseAsync(database => database.Set<LabEvaluation>().CountAsync(row => row.SessionId == work.Session, Cancel));
     }
 
     [Fact]
